@@ -28,6 +28,10 @@ struct SettingsData: Sendable {
     var staff: [Principal] = []
     var replies: [SavedReply] = []
     var fields: [CustomField] = []
+    /// In the order in which they run.
+    var triggers: [Trigger] = []
+    /// The result of "Test" on a trigger's form.
+    var triggerTest: TestTriggerResponse?
     var widgets: [Widget] = []
     /// True if the help desk can send email to the visitors of `widget`.
     var sendsEmail = true

@@ -5,6 +5,8 @@ import Translations
 enum SettingsSection: String, CaseIterable, Sendable {
     case general, people, teams, integrations
     case queues, hours, slas, fields, replies
+    case triggers
+    case blocked = "blocked-senders"
     case mailboxes, email
     case automaticEmails = "automatic-emails"
     case chat, form
@@ -12,9 +14,10 @@ enum SettingsSection: String, CaseIterable, Sendable {
     case telephone
     case models, backup, audit
 
-    /// The sections that a user may open. Supervisors manage saved replies, and admins everything.
+    /// The sections that a user may open. Supervisors manage the rules of daily work, and admins
+    /// everything.
     static func all(for me: Principal) -> [SettingsSection] {
-        me.isAdmin ? allCases : me.role == .supervisor ? [.replies] : []
+        me.isAdmin ? allCases : me.role == .supervisor ? [.replies, .triggers, .blocked] : []
     }
 
     var path: String { "/settings/\(rawValue)" }
@@ -30,6 +33,8 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .slas: t("SLAs")
         case .fields: t("Custom fields")
         case .replies: t("Saved replies")
+        case .triggers: t("Triggers")
+        case .blocked: t("Blocked senders")
         case .mailboxes: t("Mailboxes")
         case .email: t("Outgoing email")
         case .automaticEmails: t("Automatic emails")
@@ -57,6 +62,12 @@ enum SettingsSection: String, CaseIterable, Sendable {
             t(
                 "Agents insert these texts into their replies. One with steps is a macro, and also changes the case."
             )
+        case .triggers:
+            t(
+                "Triggers act once on each new case. If several set the same value, the first one wins."
+            )
+        case .blocked:
+            t("Their new cases go to the Trash. A reply to one of your emails always arrives.")
         case .mailboxes:
             t(
                 "Each new email becomes a case, and then moves to the folder “Cases”. Nothing is deleted."
@@ -93,6 +104,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .queues: "queue"
         case .fields: "field"
         case .replies: "reply"
+        case .triggers: "trigger"
         case .chat, .form: "widget"
         default: nil
         }

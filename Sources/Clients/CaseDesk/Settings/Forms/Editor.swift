@@ -12,6 +12,7 @@ enum SettingsEntry: Equatable {
     case reply(SavedReply)
     case field(CustomField)
     case widget(Widget)
+    case trigger(Trigger)
 }
 
 /// An ``Editor`` of any subject.

@@ -57,6 +57,7 @@ struct AuditPage {
         case "principal": names = data.staff.map(\.name)
         case "widget": names = data.widgets.map(\.name)
         case "field": names = data.fields.map(\.name)
+        case "trigger": names = data.triggers.map(\.name)
         case "reply": names = data.replies.map(\.name)
         default: return false
         }
@@ -103,6 +104,11 @@ struct AuditLabels {
             "team": labels(data.editor(of: Team())),
             "widget": labels(data.editor(of: Widget())),
             "field": labels(data.editor(of: CustomField.with { $0.kind = .choice })),
+            "trigger": [
+                ({ $0 == "disabled" }, t("Off"), Toggle()),
+                ({ $0 == "no_acknowledgement" }, t("Send no acknowledgement"), Toggle()),
+                ({ $0 == "fields" }, t("Custom fields"), TextControl()),
+            ] + labels(data.editor(of: Trigger())),
             "reply": labels(data.editor(of: SavedReply())),
             "view": plain([
                 "name": t("Name"), "statuses": t("Status"), "priority": t("Priority"),
@@ -133,7 +139,7 @@ struct AuditLabels {
     /// Lists the changed values. A new entry has only defaults, except for a person's permissions.
     func details(of change: DirectoryChange) -> HTML? {
         guard !change.removed, !change.added || change.subject == "principal",
-            change.subject != "token", !change.isNewSigningKey
+            change.subject != "token", change.subject != "blocked-sender", !change.isNewSigningKey
         else { return nil }
         let fields = change.fields.filter {
             !change.added || !["name", "display_name"].contains($0.name)

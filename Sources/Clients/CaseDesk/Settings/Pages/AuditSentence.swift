@@ -37,17 +37,20 @@ struct AuditSentence {
                 removed: t.markup("\(who) deleted the shared view \(what)."),
                 changed: t.markup("\(who) changed the shared view \(what).")
             )
+        case "trigger": trigger
+        // An address or a number is customer data, which the log leaves out.
+        case "blocked-sender" where change.name.isEmpty:
+            change.removed
+                ? t.markup("\(who) unblocked a sender.") : t.markup("\(who) blocked a sender.")
+        case "blocked-sender":
+            change.removed
+                ? t.markup("\(who) unblocked the domain \(what).")
+                : t.markup("\(who) blocked the domain \(what).")
         case "article":
             choose(
                 added: t.markup("\(who) added the article \(what)."),
                 removed: t.markup("\(who) deleted the article \(what)."),
                 changed: t.markup("\(who) changed the article \(what).")
-            )
-        case "trigger":
-            choose(
-                added: t.markup("\(who) added the trigger \(what)."),
-                removed: t.markup("\(who) removed the trigger \(what)."),
-                changed: t.markup("\(who) changed the trigger \(what).")
             )
         case "field":
             choose(
@@ -114,6 +117,18 @@ struct AuditSentence {
         case "addresses": t.markup("\(who) changed the addresses of the queue \(what).")
         case "team": t.markup("\(who) changed the team of the queue \(what).")
         default: t.markup("\(who) changed the queue \(what).")
+        }
+    }
+
+    private var trigger: HTML {
+        if change.added { return t.markup("\(who) added the trigger \(what).") }
+        if change.removed { return t.markup("\(who) removed the trigger \(what).") }
+        return switch field {
+        case "disabled" where change.fields[0].after.isEmpty:
+            t.markup("\(who) turned on the trigger \(what).")
+        case "disabled": t.markup("\(who) turned off the trigger \(what).")
+        case "position": t.markup("\(who) moved the trigger \(what).")
+        default: t.markup("\(who) changed the trigger \(what).")
         }
     }
 

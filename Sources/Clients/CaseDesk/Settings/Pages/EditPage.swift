@@ -72,6 +72,10 @@ extension SettingsData {
             return replies.first { $0.name == name }.map {
                 entryPage($0.name, editor(of: $0), t("Remove saved reply"))
             }
+        case .triggers:
+            return triggers.first { $0.name == name }.map {
+                entryPage($0.name, editor(of: $0), t("Remove trigger"))
+            }
         case .people, .integrations:
             return staff.first { $0.name == name }.map {
                 entryPage(
@@ -81,7 +85,7 @@ extension SettingsData {
                     after: access(of: $0)
                 )
             }
-        case .mailboxes, .telephone, .backup, .audit: return nil
+        case .blocked, .mailboxes, .telephone, .backup, .audit: return nil
         }
     }
 
@@ -95,6 +99,7 @@ extension SettingsData {
         case .queues: new = editor(of: Queue?.none)
         case .fields: new = editor(of: CustomField?.none)
         case .replies: new = editor(of: SavedReply?.none)
+        case .triggers: new = editor(of: Trigger?.none)
         case .chat, .form: new = editor(of: Widget?.none)
         default: return nil
         }
@@ -187,6 +192,9 @@ extension SettingsData {
     func obstacle(toRemoval error: CaseClientError) -> String {
         let name = query["name"]
         guard error.kind == .inUse else { return t.refusal(error) }
+        if let trigger = triggers.first(where: { $0.uses(name, of: section) }) {
+            return t("The trigger “\(trigger.name)” uses this. Change the trigger first.")
+        }
         if section == .teams {
             return queues.first { $0.team == name }.map {
                 t("The queue \($0.title) belongs to this team. Give it another team first.")

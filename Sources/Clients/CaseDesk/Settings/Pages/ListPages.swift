@@ -17,6 +17,7 @@ extension SettingsData {
         case .teams: t("Add team")
         case .queues: t("Add queue")
         case .fields: t("Add custom field")
+        case .triggers: t("Add trigger")
         case .chat, .form: t("Add another widget")
         default: t("Add saved reply")
         }
@@ -29,6 +30,7 @@ extension SettingsData {
             case .integrations: programTable.html
             case .teams: teamTable.html
             case .queues: queueTable.html
+            case .triggers: TriggerList(data: self).html
             case .fields: fieldTable.html
             default: replyTable.html
             }

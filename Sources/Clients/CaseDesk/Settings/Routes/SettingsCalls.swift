@@ -32,15 +32,27 @@ struct SettingsCalls: Sendable {
             try await client.cluster.settings(options: options).map { ($0.name, $0.value) }
         ) { $1 }
         data.queues = sorted(try await directory.queues(options: options), by: \.title)
-        if isNeeded(by: .people, .teams, .integrations, .telephone, .queues, .slas, .audit) {
+        if isNeeded(
+            by: .people,
+            .teams,
+            .integrations,
+            .telephone,
+            .queues,
+            .slas,
+            .blocked,
+            .audit
+        ) {
             data.teams = sorted(try await directory.teams(options: options), by: \.title)
             let staff = try await directory.principals(options: options)
             data.staff = sorted(staff.filter { $0.role != .requester }, by: \.title)
         }
-        if isNeeded(by: .replies, .queues, .audit) {
+        if isNeeded(by: .replies, .queues, .triggers, .audit) {
             data.replies = sorted(try await directory.replies(options: options), by: \.name)
         }
-        if isNeeded(by: .fields, .audit) {
+        if isNeeded(by: .triggers, .queues, .fields, .replies, .audit) {
+            data.triggers = try await client.triggers.list(options: options).triggers
+        }
+        if isNeeded(by: .fields, .triggers, .audit) {
             data.fields = try await directory.fields(options: options)
         }
         if isNeeded(by: .people, .teams, .integrations, .telephone) {
@@ -68,8 +80,10 @@ struct SettingsCalls: Sendable {
         of subject: String,
         named name: String
     ) async throws(CaseClientError) -> DirectoryChange? {
-        // Supervisors can't read the audit log, and a saved reply has no other name.
-        guard subject != "reply" else { return .with { ($0.subject, $0.name) = (subject, name) } }
+        // Supervisors can't read the audit log, and saved replies and triggers have no other name.
+        guard subject != "reply", subject != "trigger" else {
+            return .with { ($0.subject, $0.name) = (subject, name) }
+        }
         let changes = try await directory.changes(limit: Self.recentChangesMax, options: options)
         return changes.first { ($0.subject, $0.name) == (subject, name) }.flatMap {
             $0.removed ? $0 : nil
@@ -84,6 +98,13 @@ struct SettingsCalls: Sendable {
         _ data: SettingsData
     ) async throws(CaseClientError) {
         guard new != old else { return }
+        if case (.trigger(let new), .trigger(let old)) = (new, old), new.name != old.name {
+            // The old trigger is still in the list, so a place below it is one further down.
+            var moved = new
+            if moved.position > old.position { moved.position += 1 }
+            try await put(.trigger(moved), if: .directoryVersion(data.version), data)
+            return try await remove("trigger", named: old.name, options)
+        }
         try await put(new, if: .directoryVersion(data.version), data)
         if case (.reply(let new), .reply(let old)) = (new, old), new.name != old.name {
             try await remove("reply", named: old.name, options)
@@ -119,6 +140,7 @@ struct SettingsCalls: Sendable {
         case "team": try await directory.removeTeam(name, options: options)
         case "queue": try await directory.removeQueue(name, options: options)
         case "field": try await directory.removeField(name, options: options)
+        case "trigger": try await client.triggers.remove(name, options: options)
         case "widget": try await directory.removeWidget(name, options: options)
         case "principal": try await directory.removePrincipal(name, options: options)
         default: try await directory.put(SavedReply.with { $0.name = name }, options: options)
@@ -136,6 +158,8 @@ struct SettingsCalls: Sendable {
         case .widget(let widget): try await directory.put(widget, if: condition, options: options)
         case .field(let field): try await directory.put(field, if: condition, options: options)
         case .reply(let reply): try await directory.put(reply, if: condition, options: options)
+        case .trigger(let trigger):
+            try await client.triggers.put(trigger, if: condition, options: options)
         case .principal(let person):
             try await directory.put(person, if: condition, options: options)
         case .settings(let settings):
@@ -193,7 +217,7 @@ struct SettingsCalls: Sendable {
                 taken.union(data.fields.map(\.name))
             )
             return (.field(field), field.name)
-        case .reply, .settings: return (entry, "")
+        case .reply, .trigger, .settings: return (entry, "")
         }
     }
 

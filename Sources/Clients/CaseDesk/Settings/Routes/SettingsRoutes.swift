@@ -12,7 +12,7 @@ extension Area {
 extension DeskRoutes {
     /// A save reads and merges again this often if the directory changes under it. Each change of
     /// availability does that.
-    private static let saveAttemptsMax = 5
+    static let saveAttemptsMax = 5
 
     typealias SettingsStep =
         @Sendable (SettingsCalls, SettingsData, FormValues) async throws -> Response
@@ -23,7 +23,7 @@ extension DeskRoutes {
             return .redirect(to: first?.path ?? Self.home(of: session.me))
         }
         for section in SettingsSection.allCases
-        where ![.mailboxes, .telephone, .backup, .audit].contains(section) {
+        where ![.blocked, .mailboxes, .telephone, .backup, .audit].contains(section) {
             get(router, section.path, section, show)
             post(router, section.path, section) { try await save($0, $1, $2, on: \.editPage) }
             guard section.subject != nil else { continue }
@@ -41,6 +41,8 @@ extension DeskRoutes {
         }
         post(router, "\(SettingsSection.audit.path)/restore", .audit, restore)
         addAccess(to: router)
+        addTriggers(to: router)
+        addBlockedSenders(to: router)
         addMailboxes(to: router)
         addWidgets(to: router)
         addTelephone(to: router)

@@ -1,0 +1,103 @@
+"""Spam begins in the trash, costs no email and no statistics, and can be restored."""
+import concurrent.futures
+import pathlib
+import tempfile
+
+import pytest
+
+from cluster import Refused, until
+from mailsystem import letter
+
+
+class Desk:
+    """A queue that acknowledges email, with an agent who takes cases."""
+
+    def __init__(self, node, relay):
+        self.node, self.sent = node, relay.mails
+        node.ctl("queue", "set", "default", "--address", "help@example.com", "--acknowledge")
+        node.ctl("settings", "set", "mail-relay", relay.url)
+        self.tokens = {}
+        for name, *options in (("sam", "--role", "supervisor"), ("eva",), ("door", "--role", "intake")):
+            node.ctl("agent", "add", name, *options)
+            self.tokens[name] = node.ctl("token", "issue", name)[0]["secret"]
+
+    def ctl(self, who, *words):
+        return self.node.ctl(*words, token=self.tokens[who])
+
+    def receive(self, *mails):
+        folder = pathlib.Path(tempfile.mkdtemp(dir=self.node.work))
+        for number, mail in enumerate(mails):
+            (folder / f"{number:04}.eml").write_bytes(mail.as_bytes())
+        return self.ctl("door", "intake", "mail", str(folder))
+
+    def created(self):
+        return sum(row["created"] for row in self.ctl("sam", "stats"))
+
+    def blocked(self):
+        return [entry["name"] for entry in self.ctl("sam", "sender", "list")]
+
+
+def flagged(mail):
+    mail["X-Spam-Flag"] = "YES"
+    return mail
+
+
+@pytest.mark.parametrize("count", [pytest.param(6, marks=pytest.mark.long), pytest.param(1_000, marks=pytest.mark.release)])
+def test_no_spam_is_in_a_queue_and_each_can_be_restored(node, relay, count):
+    desk = Desk(node, relay)
+    node.cluster.call_seconds = 120
+    desk.ctl("sam", "sender", "block", "junk.example")
+    spams = [letter(f"Offer {number}", "Cheap pills", sender=f"s{number}") for number in range(count)]
+    for number, mail in enumerate(spams):
+        mail.replace_header("From", f"s{number}@mail.junk.example") if number % 2 else flagged(mail)
+    made = desk.receive(*spams)
+    ids = {case["id"] for case in made}
+    assert len(ids) == count and {case["status"] for case in made} == {"deleted"}
+    assert desk.ctl("sam", "case", "list", "--all") == [] and desk.created() == 0
+
+    # An ordinary email is acknowledged, so the spams have used up no limit. It is also the only email that leaves.
+    [real] = desk.receive(letter("Lamp", "It is dark."))
+    until("the acknowledgement is sent", lambda: desk.sent)
+
+    def restore(case):
+        shown = desk.ctl("sam", "case", "show", case)[0]
+        assert shown["version"] == 1 and not shown["deliveries"], "it began in the trash, and nothing has happened to it"
+        return shown["spam"]["source"], desk.ctl("sam", "case", "restore", case)[0]["status"]
+
+    with concurrent.futures.ThreadPoolExecutor(4) as pool:
+        assert set(pool.map(restore, ids)) == {("Spam filter", "new"), ("junk.example", "new")}
+    assert {case["id"] for case in desk.ctl("eva", "case", "list", "--all")} == ids | {real["id"]}
+    assert desk.created() == count + 1
+    until("no email waits", lambda: not desk.ctl("sam", "mail", "list"))
+    assert [name for name, _ in desk.sent] == ["ann"]
+
+
+@pytest.mark.long
+def test_spam_blocks_its_sender_but_never_their_reply_to_our_email(node, relay):
+    desk = Desk(node, relay)
+    first = letter("Offer", "Cheap pills")
+    [case] = desk.receive(first)
+    _, acknowledgement = until("the acknowledgement is sent", lambda: desk.sent)[0]
+    mark = ("case", "spam", case["id"], "--key", "once")
+    assert desk.ctl("eva", *mark)[0]["blocked_sender"] == "ann@kund.example"
+    assert desk.blocked() == ["ann@kund.example"] and desk.created() == 0
+    for words in (("sender", "list"), ("sender", "unblock", "ann@kund.example"), ("sender", "block", "kund.example")):
+        with pytest.raises(Refused, match="wrong-role"):
+            desk.ctl("eva", *words)
+
+    in_thread, reply = desk.receive(letter("Re: Offer", "More", answers=first), flagged(letter("Re: Offer", "Hello?", answers=acknowledgement)))
+    assert (in_thread["status"], reply["status"]) == ("deleted", "new")
+
+    # The agent undoes the step, and a late retry of it blocks nobody.
+    assert desk.ctl("eva", "case", "restore", case["id"])[0]["unblocked_sender"] == "ann@kund.example"
+    desk.ctl("eva", *mark)
+    assert desk.blocked() == []
+
+    # An agent can't lift a supervisor's block. Erasing the customer does, and the audit log never had the address.
+    desk.ctl("sam", "sender", "block", "Ann@Kund.example")
+    desk.ctl("eva", "case", "spam", case["id"])
+    assert desk.ctl("eva", "case", "restore", case["id"])[0]["blocked_sender"] == "ann@kund.example"
+    desk.ctl("sam", "customer", "erase", "ann@kund.example", "--yes")
+    assert desk.blocked() == []
+    audit = node.ctl("audit", "list")
+    assert any(change["subject"] == "blocked-sender" for change in audit) and "ann@" not in str(audit)
