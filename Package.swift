@@ -185,8 +185,8 @@ let programs = [
     program(
         "Sources/Programs/casebench",
         uses: [
-            "CaseAPI", "CaseClient", "Primitives", "ArgumentParser", "NIOCore", "NIOHTTP1",
-            "NIOPosix",
+            "CaseAPI", "CaseClient", "CaseModel", "CaseStore", "Primitives", "ReplicaStore",
+            "ArgumentParser", "NIOCore", "NIOHTTP1", "NIOPosix",
         ]
     ),
 ]

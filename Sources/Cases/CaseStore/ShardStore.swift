@@ -197,6 +197,16 @@ package final class ShardStore: Sendable {
         try file.checkpoint(durableIndex: appliedIndex)
     }
 
+    /// Adds to the statistics without a log entry, so that a benchmark can have a past. Other
+    /// replicas don't get them. No transaction may be open.
+    package func addStatistics(_ rows: [StatisticsKey: CaseStatistics]) throws(StoreError) {
+        try file.write { _ throws(StoreError) in
+            guard let open = writer.writer else { throw .stopped }
+            open.memory.statistics = rows
+            try open.writeStatistics()
+        }
+    }
+
     /// SHA-256 over all rows, to compare replicas at the same applied index. Reads everything.
     package func replicaChecksum() throws(StoreError) -> SHA256Digest {
         try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in

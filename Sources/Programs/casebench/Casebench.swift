@@ -29,12 +29,14 @@ struct Casebench: AsyncParsableCommand {
               casebench chat --chats 200 --idle 1000 --duration 60s
               casebench search --cases 1000000 --data-dir casenode-data
               casebench suggest --articles 500
+              casebench fill-year --data-dir casenode-data
+              casebench report
               casebench read --server n1:7400,n2:7400,n3:7400 --ca tls/ca.pem
             """,
         version: "casebench \(ProgramVersion.text)",
         subcommands: [
             CommentLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
-            ChatLoad.self, SearchLoad.self, SuggestLoad.self,
+            ChatLoad.self, SearchLoad.self, SuggestLoad.self, FillYear.self, ReportLoad.self,
         ]
     )
 }

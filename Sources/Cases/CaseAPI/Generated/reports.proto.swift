@@ -181,7 +181,7 @@ public struct FiguresRequest: Hashable, Sendable, CallMessage {
 }
 
 /// The statistics of one interval or group. Cases are counted, not events: the guide's page
-/// "How cases are counted" has the definitions.
+/// on reports has the definitions.
 public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var day: String = ""

@@ -60,11 +60,9 @@ extension CaseStep {
 extension CaseRecord {
     /// The milestones that the statistics count.
     fileprivate var counted: [Milestone] {
-        if isSpam { return [] }
+        if spam != nil { return [] }
         return milestones[.setAside] == nil ? milestones : milestones.filter { $0.kind == .thanked }
     }
-
-    private var isSpam: Bool { false }
 
     fileprivate var tagKeys: [[UInt8]] { tags.map { Array($0.utf8) } }
 
