@@ -11,7 +11,6 @@ import sys
 
 ANSWER_MS, SOLUTION_MS = 1_000, 3_000
 PEOPLE = {"agent", "supervisor"}
-STAFF = PEOPLE | {"ai-agent"}
 TRANSFERS = {"transfer-to-queue", "transfer-to-agent"}
 WORKED_ON = {"new", "escalated", "assigned", "open"}
 LIVE = WORKED_ON | {"parked", "pending"}
@@ -39,17 +38,32 @@ class Life:
         self.created = instant(case["created_at"])
         self.waits_since, self.worked_since, self.worked = self.created, self.created, 0
         self.late = {"answer": False, "solution": False}
-        self.workers, self.reopened, self.answers = set(), 0, 0
-        self.was_transferred = self.asked_twice = False
-        # `spoken` is true if staff have spoken with the customer. `answered` is true if the customer has received a
-        # reply. `stands` is true if the customer wrote after a proposed solution and staff have not replied yet.
-        self.spoken, self.answered, self.stands = case["channel"] == "call", False, False
+        self.workers, self.answers = set(), 0
+        self.needed_more = False
+        # The facts that a case counts once, each with its row. A later one of the same name replaces the earlier.
+        self.facts = {}
+        self.spoken = case["channel"] == "call"
+
+    def row(self, at, agent):
+        day = datetime.datetime.fromtimestamp(at / 1_000, datetime.UTC).date().isoformat()
+        return self.statistics[day, self.queue, agent or "", self.case["channel"]]
 
     def count(self, at, agent, **more):
-        day = datetime.datetime.fromtimestamp(at / 1_000, datetime.UTC).date().isoformat()
-        row = self.statistics[day, self.queue, agent or "", self.case["channel"]]
         for name, value in more.items():
-            row[name].append(value)
+            self.row(at, agent)[name].append(value)
+
+    def note(self, fact, at, agent, **more):
+        self.facts[fact] = (self.row(at, agent), more)
+
+    def target(self, fact, at, agent, is_met):
+        """A miss replaces a success, and stays."""
+        if fact not in self.facts or self.facts[fact][1]["in_time"] and not is_met:
+            self.note(fact, at, agent, promised=1, in_time=int(is_met))
+
+    def end(self):
+        for row, more in self.facts.values():
+            for name, value in more.items():
+                row[name].append(value)
 
     def step(self, entries):
         """All entries of one version."""
@@ -59,7 +73,7 @@ class Life:
             self.count(at, self.owner, **{BACKLOG[self.status]: -1})
         waited, due = self.waits_since, self.solution_due()
         said = marked = rated = back = None
-        is_thanks = any(entry["action"] == "thanks" for entry in entries)
+        actions = {entry["action"] for entry in entries}
         for entry in entries:
             kind, field = entry["kind"], entry["field"]
             if field == "status":
@@ -78,12 +92,8 @@ class Life:
                 said = True
         if self.status in BACKLOG:
             self.count(at, self.owner, **{BACKLOG[self.status]: 1})
-        self.reopened += bool(back)
-        self.was_transferred |= any(entry["action"] in TRANSFERS for entry in entries)
         is_answer = said and role in PEOPLE
-        is_solved = before[0] in LIVE and self.status in ("resolved", "closed") and not is_thanks
-        is_solved = is_solved and (bool(back) or not self.stands)
-
+        answer_target = "next response" if self.answers else "first response"
         if entries[0]["kind"] == "created":
             self.count(at, None, created=1)
             self.spoken |= self.status == "open" and role in PEOPLE
@@ -91,31 +101,32 @@ class Life:
             if self.answers == 0:
                 self.count(at, actor, first_answer=at - self.created)
             self.answers += 1
-        elif said and role == "requester" and self.answers == 0 and before[0] in LIVE:
-            self.asked_twice = True
-        self.answered |= bool(said and role in STAFF)
-        if is_solved and (self.status == "resolved" or self.answered or self.spoken):
-            self.count(at, self.owner, resolved=1, solution=at - self.created)
-        if self.status == "closed" != before[0]:
-            is_first = self.answers == 1 or self.answers == 0 and self.spoken
-            at_once = is_first and not (self.reopened or self.asked_twice or self.was_transferred or len(self.workers) > 1)
-            self.count(at, self.owner, closed=1, solved_at_once=int(at_once))
-        if back or self.status not in LIVE:
-            self.stands = False
-        elif before[0] == "resolved" and role == "requester":
-            self.stands = True
+        self.needed_more |= bool(
+            back or actions & (TRANSFERS | {"request-info"}) or self.answers > 1 or len(self.workers) > 1
+            or said and role == "requester" and self.answers == 0
+            or "close" in actions and (role == "requester" or before[0] == "pending"))
         if back:
-            self.count(at, before[1], reopened=1)
+            self.note("reopening", at, before[1], reopened=1)
+            self.facts.pop("resolution", None)
+            if "solution" in self.facts and self.facts["solution"][1]["in_time"]:
+                del self.facts["solution"]
+        had_contact = self.answers > 0 or self.spoken
+        is_solved = (before[0] in LIVE and "resolution" not in self.facts
+                     and (self.status == "resolved" or self.status == "closed" and had_contact))
+        if is_solved:
+            self.note("resolution", at, self.owner, resolved=1, solution=at - self.created,
+                      solved_at_once=int(had_contact and not self.needed_more))
+        if self.status == "closed" != before[0]:
+            self.count(at, self.owner, closed=1)
         if rated:
             self.count(at, self.owner, surveys=1, ratings=rated)
-        keeper = actor if role in STAFF else self.owner
         if is_answer and waited is not None and not self.late["answer"]:
-            self.count(at, keeper, promised=1, in_time=int(at <= waited + ANSWER_MS))
+            self.target(answer_target, at, actor, at <= waited + ANSWER_MS)
         if is_solved and not self.late["solution"]:
-            self.count(at, keeper, promised=1, in_time=int(due is None or at <= due))
+            self.target("solution", at, self.owner, due is None or at <= due)
         if marked:
             self.late[marked] = True
-            self.count(at, self.owner, promised=1)
+            self.target(answer_target if marked == "answer" else marked, at, self.owner, False)
 
         if is_answer or self.status not in LIVE:
             self.waits_since, self.late["answer"] = None, False
@@ -176,6 +187,7 @@ def main(export, statistics):
             steps[entry["version"]].append(entry)
         for version in sorted(steps):
             life.step(steps[version])
+        life.end()
     # Carry unresolved cases over to the following days.
     days = sorted({day for day, *_ in counted})
     for before, day in zip(days, days[1:]):

@@ -21,7 +21,9 @@ import Testing
         command.mail = mail
         let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
             .get()
-        for more in step.statistics(after: record, by: actor).values { statistics.add(more) }
+        for more in step.statistics(after: record, by: actor, under: facts.version).values {
+            statistics.add(more)
+        }
         record = step.record
     }
 
@@ -106,7 +108,7 @@ import Testing
         #expect(refusal(.thanks, by: .owner) == .notOwner(action: .thanks))
         try solve("")
         #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
-        #expect(statistics.resolved == 2 && statistics.reopened == 1)
+        #expect(statistics.resolved == 1 && statistics.reopened == 1)
     }
 
     @Test mutating func solutionNeedsNoMessageAfterAReply() throws {
@@ -179,8 +181,14 @@ import Testing
     }
 
     /// Compares the statistics of five cases with values counted by hand. Three of the five are
-    /// solved at first contact.
-    @Test mutating func statisticsOfFiveCasesMatchAManualCount() throws {
+    /// solved at first contact. Version 4 counts the last one's two resolutions, and must go on
+    /// doing so for logs that are replayed.
+    @Test(arguments: [(ClusterVersion.newest, UInt64(5)), (4, 6)])
+    mutating func statisticsOfFiveCasesMatchAManualCount(
+        version: ClusterVersion,
+        resolved: UInt64
+    ) throws {
+        facts.version = version
         // Case 1: the agent proposes a solution, and the customer does not reply.
         try askAndSolve()
         try act(.closeByTimer(asOf: now + .days(7)), by: .system, after: 7 * 86_400)
@@ -213,7 +221,9 @@ import Testing
 
         #expect(statistics.created == 5 && statistics.closed == 5)
         #expect(statistics.solvedAtOnce == 3)
-        #expect(statistics.resolved == 6 && statistics.reopened == 1 && statistics.thanks == 1)
+        #expect(
+            statistics.resolved == resolved && statistics.reopened == 1 && statistics.thanks == 1
+        )
         // Only written replies by people count as first replies, so the phone call and the AI
         // agent's reply are excluded.
         #expect(

@@ -108,7 +108,7 @@ import Testing
     @Test mutating func statisticsCountEachDeadlineOnce() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
-        var counts: [[UInt64]] = []
+        var (counts, sum): ([[UInt64]], CaseStatistics) = ([], CaseStatistics())
         for (action, who, seconds) in [
             (CaseAction.serviceLevel(.answer), Fixture.Who.system, Int64(800)),
             (.serviceLevel(.answer), .system, 200), (.requestInfo(question: "Which?"), .owner, 10),
@@ -122,15 +122,13 @@ import Testing
             let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
             let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
             record = step.record
-            let statistics = step.statistics(after: before, by: command.actor).values
-            counts.append([
-                statistics.reduce(0) { $0 + $1.promised }, statistics.reduce(0) { $0 + $1.inTime },
-            ])
+            for more in step.statistics(after: before, by: command.actor).values { sum.add(more) }
+            counts.append([sum.promised, sum.inTime])
         }
-        // Each pair is [deadlines counted, deadlines met] for one action above. The second action
-        // marks the reply deadline as missed. `proposeSolution` meets two deadlines: reply and
-        // solution. `close` meets one more.
-        #expect(counts == [[0, 0], [1, 0], [0, 0], [0, 0], [2, 2], [0, 0], [1, 1]])
+        // Each pair is [targets counted, targets met] after one action above. The second action
+        // marks the first response as missed. `proposeSolution` meets two targets: the next response
+        // and the resolution. The rejection withdraws the resolution, and `close` is a new one.
+        #expect(counts == [[0, 0], [1, 0], [1, 0], [1, 0], [3, 2], [2, 1], [3, 2]])
     }
 
     /// The statistics record which deadlines were met, and by whom.

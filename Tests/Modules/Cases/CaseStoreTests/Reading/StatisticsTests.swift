@@ -7,88 +7,121 @@ import Testing
 @testable import CaseStore
 @testable import NaiveShard
 
-/// Goal: the statistics agree with the case histories.
-/// Method: apply a random log and count its events independently.
+/// Goal: the statistics agree with the cases, whichever rows they are read from.
+/// Method: apply a random log, count its cases independently, and compare the sums with the rows of
+/// single quarters.
 @Suite struct StatisticsTests {
-    @Test(arguments: UInt64(1)...6)
-    func statisticsMatchTheCaseHistories(seed: UInt64) throws {
-        let log = RandomLog(seed: seed, count: 2_000)
-        let directory = try TemporaryDirectory()
-        let store = try ShardStore(at: directory.location(), shard: shardUnderTest)
+    private typealias Rows = [StatisticsGroup: CaseStatistics]
+    private static let always: [Int64] = [0, StatisticsKey.now]
+
+    private func apply(_ log: RandomLog, to fixture: ShardFixture, seed: UInt64) throws {
         // Use random batch sizes, because replicas batch entries differently.
         var rest = log.entries[...]
         var random = SeededGenerator(seed: seed)
         while !rest.isEmpty {
             let size = min(rest.count, Int.random(in: 1...90, using: &random))
-            _ = try store.apply(Array(rest.prefix(size)))
+            _ = try fixture.store.apply(Array(rest.prefix(size)))
             rest = rest.dropFirst(size)
         }
-        let everything = StatisticsQuery(bounds: [0, 10_000_000], parts: [])
-        let found = try store.read { reader throws(StoreError) in try reader.statistics(everything)
-        }
-        let sum = try #require(found?[StatisticsGroup(period: 0)])
-        let now = try #require(found?[StatisticsGroup(period: 1)])
-        #expect(found?.count == 2)
-        func statusOutsideTrash(_ statuses: Set<CaseStatus>) -> Int64 {
-            Int64(log.naive.cases.count { statuses.contains($0.status) })
-        }
-        #expect(now.backlog.waiting == statusOutsideTrash([.new, .escalated]))
-        #expect(now.backlog.open == statusOutsideTrash([.assigned, .open]))
-        #expect(now.backlog.pending == statusOutsideTrash([.parked, .pending]))
-        #expect(now.backlog == sum.backlog)
-        let events = log.naive.events.values.flatMap { $0 } + log.naive.erasedEvents
-        func count(_ condition: (CaseEvent) -> Bool) -> UInt64 {
-            UInt64(events.count(where: condition))
-        }
-        let thanks = count { $0.moves(to: .closed, by: [.thanks]) }
-        #expect(
-            sum.created + Int64(thanks) == count { if case .created = $0 { true } else { false } }
-        )
-        #expect(sum.reopened == count { $0 == .reopened })
-        #expect(sum.surveys == count { if case .surveySubmitted = $0 { true } else { false } })
-        // Exclude `restore`: a closed case that is deleted and then restored must not count as
-        // closed twice.
-        let others = ActionName.allCases.filter { $0 != .restore && $0 != .thanks }
-        let closed = count { $0.moves(to: .closed, by: others) }
-        #expect(sum.closed == closed, "SIM_SEED=\(seed)")
-        let solutions = Self.solutions(in: events)
-        #expect((solutions...solutions + closed).contains(sum.resolved), "SIM_SEED=\(seed)")
-        #expect(sum.resolved + sum.closed > 0, "SIM_SEED=\(seed): nothing has ended")
-        let ratings = events.reduce(UInt64(0)) { sum, event in
-            if case .surveySubmitted(let survey) = event {
-                sum + UInt64(survey.rating)
-            } else {
-                sum
-            }
-        }
-        #expect(sum.ratings == ratings && sum.solution.count == sum.resolved)
-        let answered = log.naive.cases.count { $0.answers > 0 }
-        #expect(sum.firstAnswer.count == UInt64(answered))
-        // The statistics per queue, agent and channel add up to the same totals.
-        let parted = StatisticsQuery(bounds: [0, 10_000_000], parts: [.queue, .agent, .channel])
-        var again = CaseStatistics()
-        let parts = try store.read { reader throws(StoreError) in try reader.statistics(parted) }
-        for (group, part) in try #require(parts) where group.period == 0 { again.add(part) }
-        #expect(again == sum)
-        try store.close()
     }
 
-    /// Counts the proposed solutions. If a comment makes a resolved case active again, solving it
-    /// again does not count.
-    private static func solutions(in events: [CaseEvent]) -> UInt64 {
-        var (count, isSolved) = (UInt64(0), false)
-        for event in events {
-            switch event {
-            case .created, .reopened: isSolved = false
-            case .statusChanged(.resolved, to: _, let action, _) where action != .comment:
-                isSolved = false
-            case .statusChanged where event.moves(to: .resolved, by: [.proposeSolution]):
-                if !isSolved { count += 1 }
-                isSolved = true
-            default: break
-            }
+    private func rows(_ query: StatisticsQuery, _ fixture: ShardFixture) throws -> Rows {
+        try #require(try fixture.read { try $0.statistics(query) })
+    }
+
+    private func total(_ fixture: ShardFixture, tag: String? = nil) throws -> CaseStatistics {
+        let query = StatisticsQuery(bounds: Self.always, filter: StatisticsGroup(tag: tag))
+        return try rows(query, fixture)[StatisticsGroup()] ?? CaseStatistics()
+    }
+
+    @Test(arguments: UInt64(1)...3)
+    func statisticsMatchTheCases(seed: UInt64) throws {
+        let (log, fixture) = (
+            RandomLog(seed: seed, count: 2_000, hasChats: true), try ShardFixture()
+        )
+        try apply(log, to: fixture, seed: seed)
+        // Erased cases still count, but no longer say how.
+        let cases = log.naive.cases.filter { $0.spam == nil }
+        let erased = UInt64(cases.count(where: \.isErased))
+        let sum = try total(fixture)
+        func expect(_ found: UInt64, _ name: String, _ condition: (CaseRecord) -> Bool) {
+            let count = UInt64(cases.count { !$0.isErased && condition($0) })
+            #expect((count...count + erased).contains(found), "\(name), SIM_SEED=\(seed)")
         }
-        return count
+        #expect(sum.created == Int64(cases.count) && sum.resolved > 0, "SIM_SEED=\(seed)")
+        #expect(sum.firstAnswer.count == UInt64(cases.count { $0.answers > 0 }))
+        #expect(sum.reopened == UInt64(cases.count { $0.reopenCount > 0 }))
+        #expect(sum.closed == UInt64(cases.count { $0.closedAt != nil }))
+        expect(sum.surveys, "surveys") { $0.survey != nil }
+        expect(sum.resolved, "resolved") { $0.milestones[.resolved] != nil }
+        func count(_ statuses: Set<CaseStatus>) -> Int64 {
+            Int64(cases.count { statuses.contains($0.status) })
+        }
+        let now = try rows(StatisticsQuery(bounds: Self.always), fixture)[
+            StatisticsGroup(period: 1)
+        ]
+        let backlog = Backlog(
+            waiting: count([.new, .escalated]),
+            open: count([.assigned, .open]),
+            pending: count([.parked, .pending])
+        )
+        #expect(now?.backlog == backlog && sum.backlog == backlog)
+    }
+
+    /// Without merges, the log begins in an old version and is upgraded on the way.
+    @Test(arguments: [false, true])
+    func sumsEqualTheirQuartersAndNoCountIsNegative(hasMerges: Bool) throws {
+        let fixture = try ShardFixture()
+        try apply(RandomLog(seed: 4, count: 2_000, hasMerges: hasMerges), to: fixture, seed: 4)
+        let first = noon.rawValue / StatisticsKey.quarterMilliseconds
+        let last = fixture.store.shardTime.rawValue / StatisticsKey.quarterMilliseconds
+        let marks = try fixture.read { try StatisticsMarks(loading: $0.sql) }
+        #expect(marks.summedUntil > first + 2 * StatisticsLevel.spanMax)
+        let bounds = [0, first + 7, first + 401, last - 3, last + 1]
+        let choices: [[StatisticsQuery.Part]] = [
+            [], [.queue], [.agent], [.tag], [.team, .channel], [.agent, .tag],
+        ]
+        for parts in choices {
+            var expected = Rows()
+            try fixture.read { reader in
+                let level: StatisticsLevel = parts.contains(.tag) ? .quartersOfTags : .quarters
+                try StatisticsTable(sql: reader.sql).scan(level, 0...last, parts: parts) {
+                    var (group, figures) = ($0, $1)
+                    #expect(
+                        figures.created >= 0 && figures.resolved < 1_000 && figures.promised < 1_000
+                    )
+                    group.period = bounds.count { $0 <= group.period } - 1
+                    if !parts.isEmpty { figures.arrivals = [] }
+                    expected[group, default: CaseStatistics()].add(figures)
+                    return true
+                }
+            }
+            let found = try rows(StatisticsQuery(bounds: bounds, parts: parts), fixture)
+                .filter { $0.key.period < bounds.count - 1 && $0.value != CaseStatistics() }
+            #expect(found == expected.filter { $0.value != CaseStatistics() }, "\(parts)")
+            #expect(!found.isEmpty || !hasMerges, "\(parts)")
+        }
+    }
+
+    @Test func aChangeReachesSummedRowsButNoExpiredOnes() throws {
+        let fixture = try ShardFixture()
+        try fixture.apply(.raiseVersion(.newest))
+        let id = try fixture.succeed(People.mail, newCase(tags: ["lamp"])).id
+        let resolve = CaseAction.proposeSolution(note: "", message: "Change the fuse.")
+        try fixture.succeed(People.anna, resolve, on: id)
+        fixture.log.now = noon + .days(40)
+        try fixture.succeed(People.anna, .addTag("fuse"), on: id)
+        #expect(try total(fixture, tag: "fuse").resolved == 1)
+        try fixture.succeed(People.anna, .reopen(reason: ""), on: id)
+        #expect(try total(fixture).resolved == 0 && total(fixture, tag: "lamp").resolved == 0)
+        try fixture.succeed(People.anna, resolve, on: id)
+
+        fixture.log.now = noon + .days(460)
+        try fixture.apply(.beginNight(epoch: firstEpoch, night: 1, boundary: fixture.log.now))
+        try fixture.reopen()
+        try fixture.succeed(People.anna, .reopen(reason: ""), on: id)
+        let expected = CaseStatistics(reopened: 1, backlog: Backlog(open: 1))
+        #expect(try total(fixture) == expected)
     }
 
     @Test func percentilesAreCloseAndAveragesExact() throws {
@@ -106,12 +139,5 @@ import Testing
             #expect(abs(found - exact) <= exact * 0.05 + 1, "\(percent): \(found), \(exact)")
         }
         #expect(try DurationSketch(decoding: sketch.encodedBytes) == sketch)
-    }
-}
-
-extension CaseEvent {
-    fileprivate func moves(to status: CaseStatus, by actions: [ActionName]) -> Bool {
-        guard case .statusChanged(_, to: status, let action, _) = self else { return false }
-        return actions.contains(action)
     }
 }
