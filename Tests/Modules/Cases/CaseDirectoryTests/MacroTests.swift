@@ -1,0 +1,58 @@
+import CaseAPI
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseDirectory
+
+@Suite struct MacroTests {
+    private var cluster = TestCluster.founded()
+
+    init() { cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5)) }
+
+    private func macro(_ text: String, _ steps: MacroStep...) -> SystemCommand {
+        .putReply(CannedReply(name: "M", text: text, steps: steps.isEmpty ? nil : MacroSteps(steps)))
+    }
+
+    @Test mutating func aMacroThatCouldNotRunIsRefusedForItsField() {
+        let invalid = [
+            ("reply.steps.status", macro("Hi", .queue("default"), .status(.resolved))),
+            ("reply.steps.status", macro("Hi", .status(.closed))),
+            ("reply.text", macro("", .status(.pending))),
+            ("reply.text", macro(" ", .addTag("a"))),
+            ("reply.steps.add_tags", macro("", .addTag(" "))),
+            ("reply.steps.remove_tags", macro("", .addTag("a"), .removeTag("a"))),
+        ]
+        for (field, command) in invalid {
+            guard case .invalid(field, _)? = cluster.apply(command).refusal else {
+                Issue.record("\(command) was not refused for \(field)")
+                continue
+            }
+        }
+        #expect(
+            cluster.apply(macro("", .queue("none"))).refusal
+                == .notFound(field: "reply.steps.queue", id: "none")
+        )
+        let many = CannedReply(name: "M", steps: MacroSteps(addTags: (0...10).map { "\($0)" }))
+        #expect(
+            cluster.apply(.putReply(many)).refusal
+                == .tooMany(field: "reply.steps.add_tags", limit: 10)
+        )
+    }
+
+    @Test mutating func aMacroWithoutTextStaysAndHoldsItsQueue() throws {
+        let queue = QueueID("billing")
+        cluster.must(.putQueue(WorkQueue(id: queue, team: TeamID("default"))), macro("", .queue("billing")))
+        #expect(try cluster.reloaded().all(CannedReply.self).map(\.steps?.queue) == ["billing"])
+        guard case .inUse(_, _, "macro M")? = cluster.apply(.removeQueue(queue)).refusal else {
+            Issue.record("the queue was removed")
+            return
+        }
+        cluster.must(macro(""), .removeQueue(queue))
+    }
+
+    @Test func onlyStepsNeedVersion5() {
+        #expect(macro("Hi").versionNeeded < 5 && macro("Hi", .addTag("a")).versionNeeded == 5)
+    }
+}
