@@ -14,7 +14,7 @@ struct ReportAddress {
     private(set) var days: ClosedRange<ReportDay>
     private(set) var by: StatisticsDimension
     private(set) var filters: [StatisticsDimension: String] = [:]
-    let today: ReportDay
+    private(set) var today: ReportDay
 
     /// Reads a query, and rejects the fields of `form` that make no sense.
     init(_ form: inout Form, today: ReportDay) {
