@@ -244,7 +244,8 @@ let moduleTests = [
     suite(
         "Tests/Modules/Clients/CaseDeskTests",
         uses: [
-            "CaseClient", "CaseDesk", "CaseDirectory", "CaseLabels", "Translations", "WebPages",
+            "CaseClient", "CaseDesk", "CaseDirectory", "CaseLabels", "TestSupport", "Translations",
+            "WebPages",
             "NIOCore",
         ]
     ),

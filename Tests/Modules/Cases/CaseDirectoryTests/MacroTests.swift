@@ -12,7 +12,9 @@ import Testing
     init() { cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5)) }
 
     private func macro(_ text: String, _ steps: MacroStep...) -> SystemCommand {
-        .putReply(CannedReply(name: "M", text: text, steps: steps.isEmpty ? nil : MacroSteps(steps)))
+        .putReply(
+            CannedReply(name: "M", text: text, steps: steps.isEmpty ? nil : MacroSteps(steps))
+        )
     }
 
     @Test mutating func aMacroThatCouldNotRunIsRefusedForItsField() {
@@ -43,7 +45,10 @@ import Testing
 
     @Test mutating func aMacroWithoutTextStaysAndHoldsItsQueue() throws {
         let queue = QueueID("billing")
-        cluster.must(.putQueue(WorkQueue(id: queue, team: TeamID("default"))), macro("", .queue("billing")))
+        cluster.must(
+            .putQueue(WorkQueue(id: queue, team: TeamID("default"))),
+            macro("", .queue("billing"))
+        )
         #expect(try cluster.reloaded().all(CannedReply.self).map(\.steps?.queue) == ["billing"])
         guard case .inUse(_, _, "macro M")? = cluster.apply(.removeQueue(queue)).refusal else {
             Issue.record("the queue was removed")

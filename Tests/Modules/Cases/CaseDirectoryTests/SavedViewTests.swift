@@ -22,7 +22,11 @@ import Testing
         )
     }
 
-    private func put(_ name: String, of person: PrincipalID?, replacing old: String = "") -> SystemCommand {
+    private func put(
+        _ name: String,
+        of person: PrincipalID?,
+        replacing old: String = ""
+    ) -> SystemCommand {
         .putView(ViewRecord(person: person, view: SavedView(name: name)), replaces: old)
     }
 
@@ -37,7 +41,9 @@ import Testing
         #expect(cluster.state.lastChange.number == changes, "the audit log would show it to admins")
         #expect(cluster.apply(put("All", of: nil), by: sam).refusal == nil)
         #expect(try names(for: eva) == ["Mine", "All"] && names(for: sam) == ["All"])
-        for (command, person) in [(put("A", of: nil), eva), (put("A", of: eva), bo), (put("A", of: eva), sam)] {
+        for (command, person) in [
+            (put("A", of: nil), eva), (put("A", of: eva), bo), (put("A", of: eva), sam),
+        ] {
             guard case .forbidden? = cluster.apply(command, by: person).refusal else {
                 Issue.record("\(person) was allowed to \(command)")
                 continue
@@ -55,8 +61,14 @@ import Testing
     @Test mutating func aRenameNeedsAFreeNameAndNoRoom() throws {
         for number in 1...SystemLimits.ownViewsMax { cluster.must(put("\(number)", of: eva)) }
         #expect(cluster.apply(put("More", of: eva)).refusal == .tooMany(field: "views", limit: 20))
-        #expect(cluster.apply(put("1", of: eva, replacing: "2")).refusal == .exists(field: "view.name", id: "1"))
-        #expect(cluster.apply(put("1", of: eva), condition: .isNew).refusal == .exists(field: "view.name", id: "1"))
+        #expect(
+            cluster.apply(put("1", of: eva, replacing: "2")).refusal
+                == .exists(field: "view.name", id: "1")
+        )
+        #expect(
+            cluster.apply(put("1", of: eva), condition: .isNew).refusal
+                == .exists(field: "view.name", id: "1")
+        )
         cluster.must(put("Z", of: eva, replacing: "2"), put("1", of: bo))
         let renamed = try names(for: eva)
         #expect(renamed.count == 20 && renamed.last == "Z" && !renamed.contains("2"))
@@ -64,13 +76,16 @@ import Testing
 
     @Test mutating func aViewThatCouldNotBeListedIsRefusedForItsField() {
         let views = [
-            ("name", SavedView(name: " ")), ("statuses", SavedView(name: "A", statuses: [.deleted])),
-            ("queue", SavedView(name: "A", queue: "none")), ("owner", SavedView(name: "A", owner: "none")),
+            ("name", SavedView(name: " ")),
+            ("statuses", SavedView(name: "A", statuses: [.deleted])),
+            ("queue", SavedView(name: "A", queue: "none")),
+            ("owner", SavedView(name: "A", owner: "none")),
             ("words", SavedView(name: "A", words: String(repeating: "a", count: 257))),
             ("order", SavedView(name: "A", order: .queue)),
         ]
         for (field, view) in views {
-            let refusal = cluster.apply(.putView(ViewRecord(person: eva, view: view), replaces: "")).refusal
+            let refusal = cluster.apply(.putView(ViewRecord(person: eva, view: view), replaces: ""))
+                .refusal
             #expect(refusal?.description.contains("view.\(field)") == true, "\(field)")
         }
     }

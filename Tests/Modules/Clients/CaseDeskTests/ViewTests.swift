@@ -9,7 +9,8 @@ import Translations
 @Suite struct ViewTests {
     @Test(arguments: [
         "mine", "waiting", "solved", "all-solved", "due", "help", "bin", "queue.support",
-        "view.Hot%20%2F%20now", "shared.A%2EB", "owner.eva", "find.ann%20berg", "customer.mailto%3Aann", "all;tag=a%3Bb%3Dc;sort=oldest",
+        "view.Hot%20%2F%20now", "shared.A%2EB", "owner.eva", "find.ann%20berg",
+        "customer.mailto%3Aann", "all;tag=a%3Bb%3Dc;sort=oldest",
     ])
     func anAddressNamesItsView(address: String) {
         #expect(DeskView(address)?.address == address)
