@@ -232,7 +232,10 @@ let moduleTests = [
     ),
     suite(
         "Tests/Modules/Cases/CaseDirectoryTests",
-        uses: ["CaseDirectory", "CaseModel", "DirectorySupport", "Primitives"]
+        uses: [
+            "CaseAPI", "CaseDirectory", "CaseModel", "DirectorySupport", "Primitives",
+            "TestSupport",
+        ]
     ),
     suite(
         "Tests/Modules/Clients/CaseClientTests",

@@ -31,12 +31,14 @@ struct Casebench: AsyncParsableCommand {
               casebench suggest --articles 500
               casebench fill-year --data-dir casenode-data
               casebench report
+              casebench triggers --bytes 4000
               casebench read --server n1:7400,n2:7400,n3:7400 --ca tls/ca.pem
             """,
         version: "casebench \(ProgramVersion.text)",
         subcommands: [
             CommentLoad.self, LifecycleLoad.self, ReadLoad.self, DeskLoad.self, BrowserLoad.self,
             ChatLoad.self, SearchLoad.self, SuggestLoad.self, FillYear.self, ReportLoad.self,
+            TriggerLoad.self,
         ]
     )
 }

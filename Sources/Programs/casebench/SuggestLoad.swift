@@ -107,7 +107,7 @@ struct SuggestLoad: AsyncParsableCommand {
 
     /// Sentences of words that are as unevenly frequent as a language's: each doubling of the rank
     /// is equally likely.
-    private static func text(bytes: Int, seed: Int) -> String {
+    static func text(bytes: Int, seed: Int) -> String {
         var (text, state) = ("", UInt64(truncatingIfNeeded: seed) &* 1_000_003)
         while text.utf8.count + 16 < bytes {
             state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
@@ -118,7 +118,7 @@ struct SuggestLoad: AsyncParsableCommand {
     }
 
     /// A word that can be pronounced. Rarer words are longer.
-    private static func word(_ rank: Int) -> String {
+    static func word(_ rank: Int) -> String {
         let (consonants, vowels) = (Array("bcdfghklmnprstvw"), Array("aeiouy"))
         var digits = (UInt64(rank) &* 0x9E37_79B9_7F4A_7C15) >> 16
         return String(

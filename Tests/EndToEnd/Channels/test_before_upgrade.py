@@ -14,7 +14,7 @@ def test_version_4_refuses_with_the_advice_to_upgrade():
         cluster.start([1], "--shards", "1", "--cluster-version-max", "4")
         cluster.add("pbx", "--role", "intake")
         for who, words, text in [("admin", "widget add shop", None), ("pbx", "chat begin shop Hello", None), ("pbx", "intake call -", event),
-                                 ("admin", "queue set default --ai-agent", None)]:
+                                 ("admin", "queue set default --ai-agent", None), ("admin", "trigger add Lamps --word lamp --tag lamp", None)]:
             cluster.refuses("casectl cluster upgrade", who, *words.split(), text=text)
         cluster.add("sam", "--role", "supervisor")
         cluster.refuses("casectl cluster upgrade", "sam", "article", "add", "lamp")

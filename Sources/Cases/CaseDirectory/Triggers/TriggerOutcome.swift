@@ -23,8 +23,6 @@ package struct TriggerOutcome: Equatable, Sendable {
 
     /// Nil if the queue decides.
     package var acknowledgement: Acknowledgement?
-    /// The first trigger that calls the case spam.
-    package var trashedBy: String?
 
     package init() {}
 }
@@ -42,10 +40,9 @@ extension NewCase {
         // A follow-up goes on with a conversation, which is never spam.
         if !chosen.contains(.notSpam), !isSample, !links.contains(where: { $0.kind == .followUpOf })
         {
-            outcome.trashedBy = triggers.first(where: \.trash)?.name
             spam =
                 state.block(of: requester).map { Spam(reason: .blockedSender, source: $0.name) }
-                ?? outcome.trashedBy.map { Spam(reason: .trigger, source: $0) }
+                ?? triggers.first(where: \.trash).map { Spam(reason: .trigger, source: $0.name) }
         }
         guard !triggers.isEmpty else { return outcome }
         triggerRun = TriggerRun(

@@ -145,6 +145,10 @@ struct RandomValues {
         )
     }
 
+    mutating func triggerRun() -> TriggerRun {
+        TriggerRun(names: list { $0.text() }, addressedTo: queue(), noAssistant: flag())
+    }
+
     mutating func mailFacts() -> MailFacts { MailFacts(domain: text(), incarnation: number()) }
 
     mutating func report() -> DeliveryReport {
@@ -446,7 +450,7 @@ struct RandomValues {
                 ),
             ])
         case 21: .calledForHelp(pick(HelpReason.allCases))
-        case 22: .helped
+        case 22: flag() ? .helped : .triggered(triggerRun())
         default: .erased(reason: text())
         }
     }

@@ -237,6 +237,7 @@ struct RandomLog {
                 queue: People.queue
             )
             new.chatWidget = "shop"
+            if address.isEmpty { new.triggerRun = TriggerRun(names: ["A"], addressedTo: new.queue.id) }
             return onCase(command(People.mail, .create(new)))
         }
         let record = pick(chats)

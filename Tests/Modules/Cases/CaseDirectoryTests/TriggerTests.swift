@@ -1,0 +1,159 @@
+import CaseAPI
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseDirectory
+
+@Suite struct TriggerTests {
+    private var cluster = TestCluster.founded()
+
+    init() {
+        cluster.must(
+            .reportVersion(NodeID(1), known: 5),
+            .raiseClusterVersion(5),
+            .putTeam(TeamRecord(id: TeamID("money"))),
+            .putQueue(WorkQueue(id: QueueID("billing"), team: TeamID("money"))),
+            .putField(CustomFieldRecord(name: "plan")),
+            .putReply(CannedReply(name: "Thanks", text: "Thank you!"))
+        )
+        for trigger in cluster.state.triggers { cluster.must(.removeTrigger(trigger.name)) }
+    }
+
+    private func trigger(_ name: String = "a", _ change: (inout Trigger) -> Void) -> Trigger {
+        var trigger = Trigger(name: name, words: ["lamp"], tags: ["lamp"])
+        change(&trigger)
+        return trigger
+    }
+
+    private func email(from address: String = "ann@shop.example") throws -> NewCase {
+        NewCase(
+            title: "My lamp",
+            requester: Requester(principal: PrincipalID("mailto:\(address)"), address: address),
+            channel: .email,
+            channelInfo: [NamedValue("to", "help+x@centre.example")],
+            firstMessage: CaseMessage(text: "Dark", interaction: Interaction(channel: .email)),
+            queue: try #require(cluster.state.queueFacts(QueueID("default")))
+        )
+    }
+
+    @Test mutating func positionsStayConsecutiveThroughMovesAndRemovals() throws {
+        func order() throws -> String {
+            try cluster.reloaded().triggers.map { "\($0.position)\($0.name)" }.joined()
+        }
+        for name in ["c", "a", "b"] { cluster.must(.putTrigger(trigger(name) { _ in })) }
+        cluster.must(.putTrigger(trigger("c") { $0.disabled = true }))
+        #expect(try order() == "1c2a3b")
+        cluster.must(.putTrigger(trigger("b") { $0.position = 1 }))
+        #expect(try order() == "1b2c3a")
+        cluster.must(.putTrigger(trigger("b") { $0.position = 99 }), .removeTrigger("c"))
+        #expect(try order() == "1a2b")
+        for number in 3...200 { cluster.must(.putTrigger(trigger("t\(number)") { _ in })) }
+        let refusal = cluster.apply(.putTrigger(trigger("more") { $0.position = 1 })).refusal
+        #expect(refusal == .tooMany(field: "triggers", limit: 200))
+    }
+
+    @Test mutating func anInvalidTriggerIsRefusedForItsField() {
+        let changes: [(String, (inout Trigger) -> Void)] = [
+            ("name", { $0.name = " " }), ("conditions", { $0.words = [] }),
+            ("actions", { $0.tags = [] }), ("from", { $0.from = ["*@shop.example"] }),
+            ("from", { $0.from = ["ann"] }), ("to", { $0.to = ["a b.example"] }),
+            ("words", { $0.words = [String(repeating: "a", count: 101)] }),
+            ("header", { $0.header = "X-Spam: YES" }), ("header", { $0.headerValue = "YES" }),
+            ("companies", { $0.companies = [""] }), ("queue", { $0.queue = "none" }),
+            ("tags", { $0.tags = (0...10).map { "\($0)" } }),
+            ("fields", { $0.fields = [NamedValue("none", "1")] }),
+            ("fields", { $0.fields = [NamedValue("plan", "1"), NamedValue("plan", "2")] }),
+            ("acknowledgement", { $0.acknowledgement = "None" }),
+            ("acknowledgement", { ($0.acknowledgement, $0.noAcknowledgement) = ("Thanks", true) }),
+        ]
+        for (field, change) in changes {
+            let refusal = cluster.apply(.putTrigger(trigger("a", change))).refusal
+            #expect("\(refusal as Any)".contains("\"trigger.\(field)\""), "\(field)")
+        }
+    }
+
+    @Test mutating func anItemThatATriggerNamesCannotBeRemoved() {
+        let user = trigger {
+            ($0.queue, $0.acknowledgement) = ("billing", "Thanks")
+            $0.fields = [NamedValue("plan", "Pro")]
+        }
+        let removals: [SystemCommand] = [
+            .removeQueue(QueueID("billing")), .removeField("plan"),
+            .putReply(CannedReply(name: "Thanks", text: "")),
+        ]
+        cluster.must(.putTrigger(user))
+        for removal in removals {
+            guard case .inUse(_, _, "trigger a")? = cluster.apply(removal).refusal else {
+                Issue.record("\(removal) was not refused")
+                continue
+            }
+        }
+        cluster.must(.removeTrigger("a"))
+        for removal in removals { cluster.must(removal) }
+    }
+
+    @Test mutating func aTriggerMatchesOnlyIfAllOfItsConditionsHold() throws {
+        let changes: [(Bool, (inout Trigger) -> Void)] = [
+            (true, { $0.from = ["ANN@mail.shop.example"] }), (true, { $0.from = ["@Shop.example"] }),
+            (false, { $0.from = ["hop.example"] }), (false, { $0.from = ["bo@mail.shop.example"] }),
+            (true, { $0.to = ["x@y.example", "help@centre.example"] }),
+            (false, { $0.to = ["shop.example"] }), (true, { $0.channels = [.chat, .email] }),
+            (false, { $0.channels = [.chat] }), (false, { $0.words = ["lamp dark"] }),
+            (true, { $0.header = "X-Status" }), (false, { $0.header = "X-Other" }),
+            (true, { ($0.header, $0.headerValue) = ("x-status", "NO") }),
+            (false, { ($0.header, $0.headerValue) = ("X-Status", "yes") }),
+            (true, { $0.companies = ["ÅKA AB"] }), (false, { $0.companies = ["Åka"] }),
+            (false, { $0.outsideHours = true }), (false, { $0.disabled = true }),
+        ]
+        for (number, change) in changes.enumerated() {
+            cluster.must(.putTrigger(trigger("\(number)", change.1)))
+        }
+        let new = try email(from: "ann@mail.shop.example")
+        var facts = TriggerFacts(new, saying: nil, at: cluster.now, cluster.state)
+        facts.headers = [NamedValue("x-status", "No, tests=BAYES_00")]
+        let found = TriggerSet(cluster.state.triggers).candidates(for: facts)
+        #expect(
+            found.matching(company: "Åka ab").map(\.name)
+                == changes.indices.filter { changes[$0].0 }.map(String.init)
+        )
+    }
+
+    @Test func theFirstTriggerToSetAValueWinsUnlessTheCreatorChoseIt() throws {
+        let triggers = [
+            trigger("a") { ($0.priority, $0.acknowledgement) = (.high, "Thanks") },
+            trigger("b") { ($0.queue, $0.fields) = ("billing", [NamedValue("plan", "Pro")]) },
+            trigger("c") {
+                ($0.queue, $0.priority, $0.tags) = ("default", .low, ["c"])
+                ($0.fields, $0.noAcknowledgement) = ([NamedValue("plan", "Basic")], true)
+                $0.trash = true
+            },
+        ]
+        var new = try email()
+        let outcome = new.apply(triggers, keeping: [], cluster.state)
+        #expect(new.queue.team == TeamID("money") && new.priority == .high)
+        #expect(new.tags == ["lamp", "c"] && new.fields == [NamedValue("plan", "Pro")])
+        #expect(new.triggerRun?.names == ["a", "b", "c"])
+        #expect(outcome.acknowledgement == .savedReply("Thank you!") && new.spam?.source == "c")
+
+        new = try email()
+        new.fields = [NamedValue("plan", "Own")]
+        _ = new.apply(triggers, keeping: [.queue, .priority, .notSpam], cluster.state)
+        #expect(new.queue.id == QueueID("default") && new.priority == .normal)
+        #expect(new.fields == [NamedValue("plan", "Own")] && new.spam == nil)
+    }
+
+    @Test func anUnverifiedSenderEarnsNoPriority() throws {
+        let byWord = trigger { $0.priority = .high }
+        let bySender = trigger { ($0.priority, $0.from) = (.urgent, ["shop.example"]) }
+        var (genuine, forged, typed) = (try email(), try email(), try email())
+        forged.firstMessage.interaction?.info = [NamedValue(Interaction.sender, Interaction.forged)]
+        typed.requester.principal = PrincipalID("visitor:1")
+        _ = genuine.apply([bySender, byWord], keeping: [], cluster.state)
+        _ = forged.apply([bySender, byWord], keeping: [], cluster.state)
+        _ = typed.apply([bySender, byWord], keeping: [], cluster.state)
+        #expect([genuine, forged, typed].map(\.priority) == [.urgent, .normal, .high])
+        #expect(forged.tags == ["lamp"])
+    }
+}
