@@ -113,7 +113,9 @@ extension Trigger: DirectoryItem {
         try Validation.count(texts.count, max: alternativesMax, field: field)
         return try texts.map { text throws(SystemRefusal) in
             // A wildcard is a valid part of an address, but would never match what its author means.
-            if !text.utf8.contains(0x2A), let uri = ContactURI.normalized(text) { return TriggerFacts.party(uri) }
+            if !text.utf8.contains(0x2A), let uri = ContactURI.normalized(text) {
+                return TriggerFacts.party(uri)
+            }
             let domain = String(decoding: text.utf8.drop { $0 == 0x40 }, as: UTF8.self)
             guard domain.utf8.contains(0x2E),
                 !domain.utf8.contains(where: "@*,:/ ".utf8.contains),

@@ -96,7 +96,8 @@ import Testing
 
     @Test mutating func aTriggerMatchesOnlyIfAllOfItsConditionsHold() throws {
         let changes: [(Bool, (inout Trigger) -> Void)] = [
-            (true, { $0.from = ["ANN@mail.shop.example"] }), (true, { $0.from = ["@Shop.example"] }),
+            (true, { $0.from = ["ANN@mail.shop.example"] }),
+            (true, { $0.from = ["@Shop.example"] }),
             (false, { $0.from = ["hop.example"] }), (false, { $0.from = ["bo@mail.shop.example"] }),
             (true, { $0.to = ["x@y.example", "help@centre.example"] }),
             (false, { $0.to = ["shop.example"] }), (true, { $0.channels = [.chat, .email] }),

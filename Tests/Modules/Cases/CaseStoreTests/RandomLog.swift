@@ -237,7 +237,9 @@ struct RandomLog {
                 queue: People.queue
             )
             new.chatWidget = "shop"
-            if address.isEmpty { new.triggerRun = TriggerRun(names: ["A"], addressedTo: new.queue.id) }
+            if address.isEmpty {
+                new.triggerRun = TriggerRun(names: ["A"], addressedTo: new.queue.id)
+            }
             return onCase(command(People.mail, .create(new)))
         }
         let record = pick(chats)

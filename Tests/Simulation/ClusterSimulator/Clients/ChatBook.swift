@@ -40,7 +40,9 @@ final class ChatBook {
                 queue: Conversation.queue
             )
             new.chatWidget = "shop"
-            if caseIDs.isEmpty { new.triggerRun = TriggerRun(names: ["A"], addressedTo: new.queue.id) }
+            if caseIDs.isEmpty {
+                new.triggerRun = TriggerRun(names: ["A"], addressedTo: new.queue.id)
+            }
             let shard = ShardID(UInt16(world.draw(0...Int64(world.options.shards) - 1)))
             return (shard, keyed(.create(new), by: Self.widget, nil))
         }

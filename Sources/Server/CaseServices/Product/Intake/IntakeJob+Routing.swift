@@ -1,0 +1,116 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseRuntime
+import Mail
+import Primitives
+import ShardRuntime
+
+/// Finds the case that a message belongs to.
+extension IntakeJob {
+    /// Finds the case that the incoming message replies to. Tries the referenced Message-IDs first,
+    /// newest first, and then a case ID that the message mentions. A match does not give the sender
+    /// access to the case; see `SenderRole`.
+    func target() async throws -> CaseRecord? {
+        for reference in contact.references.reversed() {
+            let sent = SentMail(messageID: reference)
+            if let sent, sent.isGenuine(secret: secret), let record = try await read(sent.caseID) {
+                return record
+            }
+            let claim = ReadClaim(key: reference, channel: channel)
+            let found = try await context.query(claim, of: context.shard(of: scope(reference)))
+            if let found, let record = try await read(found) { return record }
+        }
+        for hint in hints {
+            if let record = try await read(hint) { return record }
+        }
+        if let root = contact.references.first {
+            let claim = ReadClaim(key: root, channel: Self.threads)
+            let found = try await context.query(claim, of: context.shard(of: scope(root)))
+            if let found { return try await read(found) }
+        }
+        guard let report = contact.report, let id = try await caseWritten(to: report.recipients)
+        else { return nil }
+        return try await read(id)
+    }
+
+    /// The cases that the message names by a tag, or by a Message-ID in our format. Without a valid
+    /// signature either may be made up, or come from another CaseCluster.
+    var hints: [CaseID] {
+        contact.references.reversed().compactMap { SentMail(messageID: $0)?.caseID }
+            + [contact.caseIDHint].compactMap(\.self) + contact.quotedCaseIDs
+    }
+
+    /// Returns the mails that we sent on this case and that the incoming mail refers to. Only
+    /// Message-IDs with a valid signature count, because only real recipients know them.
+    func answered(on id: CaseID) -> [SentMail] {
+        let secret = self.secret
+        return contact.references.compactMap { SentMail(messageID: $0) }
+            .filter { $0.caseID == id && $0.isGenuine(secret: secret) }
+    }
+
+    var secret: [UInt8] { context.system.machine.state.cluster?.secret ?? [] }
+
+    func read(_ id: CaseID) async throws -> CaseRecord? {
+        guard let shard = context.shard(of: id) else { return nil }
+        return try await context.query(ReadRecord(id), of: shard)
+    }
+
+    /// Returns the case and its chain of follow-ups and merge targets. A reply belongs to the last
+    /// case in the chain. A delivery report stays with the case that sent the mail.
+    func withFollowUps(_ first: CaseRecord) async throws -> [CaseRecord] {
+        var cases = [first]
+        guard contact.automatic != .bounce else { return cases }
+        while let last = cases.last, cases.count < Self.followUpsMax,
+            let next = try await successor(of: last, after: cases)
+        {
+            cases.append(next)
+        }
+        return cases
+    }
+
+    /// Returns the case that continues `record`, the last of `cases`. An automatic message stays
+    /// with a merged case, because it asks for nothing.
+    private func successor(
+        of record: CaseRecord,
+        after cases: [CaseRecord]
+    ) async throws -> CaseRecord? {
+        if let followUp = try await followUp(of: record) { return followUp }
+        guard record.mergedInto != nil, senderRole(in: cases, saying: contact.text) != .nobody
+        else { return nil }
+        return try await context.mergeTargets(of: record).first
+    }
+
+    /// Returns the follow-up case of `record` that this sender's message belongs in, if any. A case
+    /// can have separate follow-ups for different senders. Automatic mail goes to the customer's
+    /// follow-up.
+    private func followUp(of record: CaseRecord) async throws -> CaseRecord? {
+        var names = senderNames
+        var links = record.links.filter { $0.kind != .followUpOf }
+        let senderRole = senderRole(on: record, saying: contact.text)
+        if record.status != .closed, record.status != .archived {
+            // If a sender's earlier message was split off into a separate case, their new mail goes
+            // there too. The exception is a direct reply to a mail that we sent from this case.
+            let answersHere =
+                contact.references.last.flatMap { SentMail(messageID: $0) }?.caseID == record.id
+            guard senderRole == .stranger || senderRole == .correspondent && !answersHere else {
+                return nil
+            }
+            links.removeAll { $0.entry == 0 }
+        }
+        switch senderRole {
+        case .customer, .otherAddress, .nobody:
+            names.append(record.requester.principal)
+            links.removeAll { $0.kind == .relatedTo }
+        case .correspondent, .stranger: break
+        }
+        for link in links.suffix(Self.followUpsMax).reversed() {
+            guard let next = try await read(link.other), next.status != .deleted else { continue }
+            if names.contains(next.requester.principal) { return next }
+        }
+        return nil
+    }
+
+    /// The maximum length of a follow-up chain to traverse. Beyond it, a new case is created.
+    private static let followUpsMax = 32
+}
