@@ -27,6 +27,7 @@ extension CaseCommand {
     ///   - record: the case.
     ///   - scheduler: the salt and origin of the command that scheduled the reply.
     ///   - incarnation: the cluster's present incarnation, for the Message-ID.
+    /// - Returns: a comment or a solution, which also ends the schedule.
     package func reply(
         scheduled message: ScheduledMessage,
         on record: CaseRecord,

@@ -97,8 +97,8 @@ package struct WorldOptions: Sendable {
     var ownerLeaves = false
     /// Whether staff replies are sent by mail.
     var sendsMail = false
-    /// Whether clients also chat and schedule replies. No world that gives cases out does, because offers of chats would
-    /// take capacity that `TimerCheck` does not count.
+    /// Whether clients also chat and schedule replies. No world that gives cases out does, because
+    /// their offers would take capacity that `TimerCheck` does not count.
     var hasChats = false
     /// The percentage of operations on cases that are merged. It is 0 in a world that gives cases out,
     /// for the same reason.
