@@ -190,7 +190,7 @@ struct CallJob: Sendable {
 
     /// Creates the call's case. Returns nil if another event was faster.
     private func create(_ caller: Caller) async throws -> SubmitResponse? {
-        let report = report(from: caller)
+        var report = report(from: caller)
         var beginning = report.interaction
         beginning?.attachments = []
         beginning?.raw = []
@@ -203,9 +203,9 @@ struct CallJob: Sendable {
             queue: caller.queue
         )
         await context.runTriggers(on: &new, keeping: job.isRoutedByAddress ? [] : .queue)
-        new.call = report
         // The event would otherwise take the case back to the dialled number's queue.
-        new.call?.caller?.queue = new.queue
+        report.caller?.queue = new.queue
+        new.call = report
         var command = context.command(job.intakeActor, target: nil, action: .create(new))
         command.claim = ContactClaim(key: ShardCommand.digest(ofName: job.key), contentHash: .zero)
         switch try await job.propose(command, as: { .claimAndCreate($0, scope) }, to: job.home) {
