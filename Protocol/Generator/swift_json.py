@@ -126,7 +126,8 @@ def value(message, key, path):
     expression = ".".join(names)
     if field.described.type == PB.TYPE_INT64 and not key.endswith("_ms"):
         return f"Times.json({expression})"
-    return expression + ".label" * (field.described.type == PB.TYPE_ENUM)
+    label = ".map(\\.label)" if field.described.label == PB.LABEL_REPEATED else ".label"
+    return expression + label * (field.described.type == PB.TYPE_ENUM)
 
 
 def extension(name, keys):

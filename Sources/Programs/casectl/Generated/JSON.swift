@@ -787,7 +787,7 @@ extension SavedView: JSONConvertible {
         [
             "name": name,
             "shared": shared,
-            "statuses": statuses.label,
+            "statuses": statuses.map(\.label),
             "priority": priority.label,
             "queue": JSONValue.optional(queue),
             "owner": JSONValue.optional(owner),
@@ -867,7 +867,7 @@ extension Trigger: JSONConvertible {
             "disabled": disabled,
             "from": from,
             "to": to,
-            "channels": channels.label,
+            "channels": channels.map(\.label),
             "words": words,
             "header": JSONValue.optional(header),
             "header_value": JSONValue.optional(headerValue),
