@@ -16,7 +16,7 @@ struct NotificationsCommand: AsyncParsableCommand {
 
             EXAMPLES
               casectl agent notifications on
-              casectl agent notifications on --name anna --language sv
+              casectl agent notifications on --name anna --email-language sv
             """
     )
 
@@ -27,7 +27,7 @@ struct NotificationsCommand: AsyncParsableCommand {
     var name: String?
 
     @Option(help: "The language of the emails, such as sv. Default: as before, or the company's.")
-    var language: String?
+    var emailLanguage: String?
 
     @OptionGroup var keyOption: KeyOption
     @OptionGroup var global: GlobalOptions
@@ -37,7 +37,7 @@ struct NotificationsCommand: AsyncParsableCommand {
             let version = try await session.client.directory.setEmailNotifications(
                 state == .on,
                 of: name ?? "",
-                language: language ?? "",
+                language: emailLanguage ?? "",
                 options: session.call
             )
             try session.show(
