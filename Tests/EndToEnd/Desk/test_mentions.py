@@ -15,8 +15,11 @@ def test_a_mention_reaches_only_those_who_may_read_until_they_open_the_case(floo
     node.ctl("agent", "add", "evert", "--team", "sales", "--display-name", "Evert Ny")
     node.ctl("agent", "set", "eva", "--email", "eva@staff.example")
     case, _ = floor.mail("Dark hall")
+    node.ctl("case", "take", case, token=floor.tokens["sam"])
     eva.page.goto(f"{node.address}/desk/mentions")
     eva.see("No unread mentions", "main")
+    # The tab that raises a notification tells the others of it.
+    eva.page.evaluate("() => { (window.tabs = new BroadcastChannel(`alerts ${document.documentElement.dataset.reader}`)).onmessage = ({ data }) => { window.told = data; }; }")
 
     sam = Screen(browser, node.link("sam"))
     sam.page.goto(f"{node.address}/desk/all/{case}")
@@ -36,7 +39,7 @@ def test_a_mention_reaches_only_those_who_may_read_until_they_open_the_case(floo
 
     expect(eva.page.locator("#count-mentions")).to_have_text("1")
     [(found, version)] = listed()
-    assert found == case
+    assert found == case == until("Eva is notified", lambda: eva.page.evaluate("window.told"))
     eva.show_arrived()
     eva.page.locator(f"#case-{case} a").click()
     eva.see("@Eva Lind")
@@ -44,7 +47,7 @@ def test_a_mention_reaches_only_those_who_may_read_until_they_open_the_case(floo
     assert not listed() and node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["version"] == version
 
     eva.page.locator("#alerts summary").click()
-    eva.page.get_by_label("Email me while I'm offline").check()
+    eva.page.get_by_label("Email while offline").check()
     until("the switch is stored", lambda: any(person.get("email_notifications") for person in node.ctl("agent", "list")))
     pictures(eva, "mention-read")
 

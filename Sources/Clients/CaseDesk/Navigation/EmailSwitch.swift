@@ -10,7 +10,7 @@ struct EmailSwitch: Component {
     var html: HTML {
         guard session.ownsCases else { return .nothing }
         let (t, me) = (session.t, session.me)
-        let label = t("Email me while I'm offline")
+        let label = t("Email while offline")
         guard !me.email.isEmpty else {
             return """
                 <label class="row"><input type="checkbox" disabled aria-describedby="no-address">\(label)</label>\
