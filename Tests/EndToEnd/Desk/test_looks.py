@@ -145,7 +145,7 @@ def test_lines_are_shown_by_their_speakers(node, browser, cases):
     # The message was sent at 12:03 UTC. The page shows it in the browser's time zone.
     expect(lines.nth(3).locator("time")).to_contain_text("21:03")
     assert [("us" in line.get_attribute("class").split()) for line in lines.all()] == [True, False, True, True, False, True]
-    expect(page.locator(f"#case-{cases.chat}").get_by_label("Chat")).to_be_visible()
+    expect(page.locator(f"#case-{cases.chat}").get_by_label("Chat", exact=True)).to_be_visible()
     expect(page.locator("#moves").get_by_label("Chat")).to_be_visible()
     page.goto(f"{node.address}/desk/mine/{cases.call}")
     summary = page.locator("#log .entry", has_text="did not come")

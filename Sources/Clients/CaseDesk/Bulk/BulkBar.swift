@@ -41,7 +41,7 @@ struct BulkBar: Component {
                 #"<button formaction="/bulk/\#(kind.rawValue)" data-command\#(key)>\#(kind.label(t))</button>"#
         }
         let more = Menu(
-            label: t("More actions"),
+            label: t("More bulk actions"),
             icon: .more,
             items: Array(buttons.dropFirst(Self.buttonsShown))
         )

@@ -41,7 +41,7 @@ struct BulkPage {
         let labels = bulk.steps.all.map {
             #"<li class="tag">\#(t.label(of: $0, among: choices.queues))</li>"# as HTML
         }
-        let steps: HTML? = labels.isEmpty ? nil : #"<ul class="steps">\#(labels)</ul>"#
+        let steps: HTML? = labels.isEmpty ? nil : #"<ul class="changes">\#(labels)</ul>"#
         return form(
             "\(bulk.values)\(Frame.hidden("saved", bulk.form.values["saved"]))\(text.isEmpty ? nil : preview(of: text))\(steps)",
             submit: text.isEmpty ? bulk.kind.title(t, count: bulk.targets.count) : send,
