@@ -13,6 +13,9 @@ package final class Language: Sendable {
     /// English, then the other languages by their codes.
     package static var all: [Language] { loaded.languages }
 
+    /// The languages that `forEmails` can return, in no order.
+    package static var allForEmails: [Language] { all + emailsOnly.values }
+
     /// The reasons why catalogues in the folder of ``folderVariable`` were left out.
     package static var loadingErrors: [String] { loaded.errors }
 

@@ -32,7 +32,7 @@ class Centre:
     def ctl(self, *words):
         return self.cluster.ctl("sam", *words)
 
-    def call(self, service, method, message, **fields):
+    def call(self, service, method, message, /, **fields):
         stub = getattr(self.protocol(f"v1.{service.lower()}_pb2_grpc"), f"{service}Stub")(self.channel)
         request = getattr(self.protocol(f"v1.{service.lower()}_pb2"), message)(**fields)
         return getattr(stub, method)(request, metadata=[("authorization", f"Bearer {self.token}")], timeout=60)
@@ -69,7 +69,6 @@ def test_triggers_act_once_on_every_channel_and_only_staff_see_which(centre):
     cluster, ctl = centre.cluster, centre.ctl
     centre.admin("field", "add", "plan", "--choice", "Pro")
     centre.admin("queue", "set", "night", "--ai-agent")
-    centre.admin("widget", "add", "late", "--queue", "night")
     ctl("article", "add", "lamp", "--title", "The lamp", "--text", "Tighten the bulb.", "--public", "--automatic")
     ctl("trigger", "add", "Calls", "--channel", "call", "--queue", "night", "--priority", "low", "--tag", "call")
     ctl("trigger", "add", "Fraud", "--word", "stolen", "--queue", "night", "--priority", "high", "--field", "plan=pro", "--no-ai-agent")
@@ -78,6 +77,7 @@ def test_triggers_act_once_on_every_channel_and_only_staff_see_which(centre):
     cluster.refuses("trigger.words", "sam", "trigger", "set", "Cards", "--word", "!!")
     cluster.refuses("plan takes", "sam", "trigger", "set", "Cards", "--field", "plan=Basic")
     cluster.refuses("trigger Calls", "admin", "queue", "remove", "night")
+    centre.admin("widget", "add", "late", "--queue", "night")
     cluster.add("eva", "--role", "agent", "--team", "default")
     cluster.refuses("supervisor", "eva", "trigger", "list")
 
@@ -96,8 +96,8 @@ def test_triggers_act_once_on_every_channel_and_only_staff_see_which(centre):
     assert values(centre.create(text, queue="default", priority="PRIORITY_NORMAL"))[:3] == ("default", "normal", ["card"])
     quoting = "Thanks!\n\nOn Monday, Bo <bo@kund.example> wrote:\n> My card is stolen\n"
     assert values(centre.email(quoting, subject="Re: Hello")) == ("default", "normal", [], {})
-    words = [word for word in cluster.command("sam", "case", "show", mail) if word not in ("--output", "json")]
-    assert "triggers: Fraud, Cards" in subprocess.check_output(words, text=True)
+    words = [word for word in cluster.command("sam", "case", "history", mail) if word not in ("--output", "json")]
+    assert "triggers  Fraud, Cards" in subprocess.check_output(words, text=True)
 
     centre.admin("requester", "add", "ann", "--address", "ann@kund.example")
     cluster.issue("ann")
@@ -164,7 +164,7 @@ def test_a_test_lists_the_cases_on_which_the_trigger_then_acts(centre, count):
 @pytest.mark.long
 def test_against_an_autoresponder_one_email_leaves(centre, relay):
     centre.admin("settings", "set", "mail-relay", relay.url)
-    centre.admin("queue", "set", "default", "--address", "help@example.com", "--acknowledges")
+    centre.admin("queue", "set", "default", "--address", "help@example.com", "--acknowledge")
     centre.ctl("saved-reply", "set", "Outage", "Hello {customer}! We know about the outage.")
     centre.ctl("trigger", "add", "Quiet", "--word", "newsletter", "--no-acknowledgement")
     centre.ctl("trigger", "add", "Outage", "--word", "outage", "--saved-reply", "Outage")
@@ -172,7 +172,8 @@ def test_against_an_autoresponder_one_email_leaves(centre, relay):
     responders = {
         "marked": lambda _: {"headers": ["Auto-Submitted: auto-replied"]},
         "threaded": lambda mail: {"headers": [f"In-Reply-To: {mail['Message-ID']}"]},
-        "quoting": lambda mail: {"subject": f"Re: {mail['Subject']}", "text": f"Away during the outage.\n\n{mailsystem.text(mail)}"},
+        "unmarked": lambda mail: {"subject": f"Re: {mail['Subject']}"},
+        "quoting": lambda mail: {"text": f"Away during the outage.\n\n{mailsystem.text(mail)}", "subject": "Re: your email"},
     }
     cases = [centre.email("A newsletter about the outage", "quiet@kund.example")]
     for name, respond in responders.items():
@@ -187,5 +188,5 @@ def test_against_an_autoresponder_one_email_leaves(centre, relay):
         """An acknowledgement is written with its case, so none can come later."""
         return sum(entry.actor.startswith("channel:") and entry.number == 2 and entry.field == "" for case in set(cases) for entry in centre.history(case))
     assert acknowledgements(cases) == len(relay.mails) == 2 * len(responders)
-    # New emails without any mark or reference can't be told from a customer's. The hourly limit ends that loop.
+    # An email that repeats nothing of ours can't be told from a customer's. The hourly limit ends that loop.
     assert acknowledgements(centre.email("Away during the outage.", "bare@kund.example", "night") for _ in range(6)) == 4

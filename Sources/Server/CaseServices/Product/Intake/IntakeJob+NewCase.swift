@@ -100,6 +100,7 @@ extension IntakeJob {
         guard contact.channel == .email, contact.automatic == .none, contact.allowsAutomaticAnswer,
             !contact.isForged, answersTo.isEmpty, state.mailFacts != nil,
             !state.isOwn(address: address),
+            !AutomaticText.echoesAcknowledgement(contact.title),
             // Mail from a web form can name any address as the customer. If trusted mail servers
             // are configured, require proof that the mail came from the help desk's own form.
             contact.isOwnWord || state.settings.trustedMailServers.isEmpty

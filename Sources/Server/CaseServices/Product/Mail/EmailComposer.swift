@@ -67,7 +67,7 @@ struct EmailComposer {
             // person. It therefore repeats nothing from the incoming mail, not even the Message-ID.
             // Another CaseCluster's ID is the exception: without it, that cluster opens a new case.
             email.recipient.name = ""
-            email.subject = t("We have received your message")
+            email.subject = AutomaticText.acknowledgementSubject(t)
             email.references = message.references.filter {
                 SentMail(messageID: $0)?.isSigned == true
             }

@@ -50,6 +50,21 @@ enum AutomaticText: String, CaseIterable {
     /// Follows an AI agent's reply that no person has reviewed.
     case aiDisclosure
 
+    static func acknowledgementSubject(_ t: Language) -> String {
+        t("We have received your message")
+    }
+
+    /// True if a subject repeats that of an acknowledgement, as an autoresponder's often does.
+    static func echoesAcknowledgement(_ subject: String) -> Bool {
+        var isFound = false
+        acknowledgementSubjects.search([subject]) { _ in isFound = true }
+        return isFound
+    }
+
+    private static let acknowledgementSubjects = PhraseSet(
+        Language.allForEmails.map { (acknowledgementSubject($0), 0) }
+    )
+
     func text(_ t: Language) -> String {
         switch self {
         case .acknowledgement:
