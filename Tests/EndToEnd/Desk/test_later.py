@@ -29,7 +29,7 @@ def test_a_scheduled_reply_is_hidden_until_sent_and_comes_back_whole(floor, outb
     page.locator("#field-bcc").fill("depot@firm.example")
     field.press("Alt+Enter")
     page.get_by_label("After sending").select_option("resolve")
-    page.get_by_label("Another day").fill("2099-01-01")
+    page.get_by_label("Another day", exact=True).fill("2099-01-01")
     pictures(eva, "later-menu")
     eva.press("Schedule")
     eva.see("at most 90 days", "#notice")

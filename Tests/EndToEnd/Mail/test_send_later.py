@@ -1,11 +1,12 @@
 """Three nodes send scheduled replies through Exim, and read the customers' answers from Dovecot."""
+import contextlib
 import datetime
 import signal
 import time
 
 import pytest
 
-from cluster import NODES, until
+from cluster import NODES, Refused, until
 from mailsystem import PASSWORD, SERVERS, letter, parse, text
 
 SHARDS = 3
@@ -41,17 +42,26 @@ class Desk:
         """The times at which the scheduled reply reached a customer's mailbox."""
         return [path.stat().st_mtime for path in self.post.files(name) if "It has left." in text(parse(path.read_bytes()))]
 
+    def schedule(self, quiet, lead):
+        """Schedules replies to new customers, for a time that is still `lead` seconds away afterwards. A slow machine gets a new try."""
+        for margin in (0.5, 5, 30):
+            mails, cases = self.ask([f"c{self.count + index}" for index in range(quiet + 1)])
+            leader = self.cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
+            due = round(time.time() + lead + margin + 0.15 * len(cases), 3)
+            with contextlib.suppress(Refused):
+                for case in cases.values():
+                    self.case("send-later", case, "It has left.", "--at", datetime.datetime.fromtimestamp(due, datetime.UTC).isoformat())
+                if time.time() < due - lead:
+                    return mails, cases, leader, due
+            assert time.time() >= due - lead, "a reply was refused, although its time was in the future"
+        pytest.fail("the replies could not be scheduled in time")
 
-def send_round(desk, number, quiet, kill_before):
+
+def send_round(desk, quiet, kill_before):
     """Schedules replies to `quiet` customers and to one who writes again. Returns the seconds by which each email was late."""
-    cluster, hasty, names = desk.cluster, f"hasty{number}", [f"quiet{number}x{index}" for index in range(quiet)]
-    began = time.time()
-    mails, cases = desk.ask([*names, hasty])
-    leader = cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
-    # The margin grows with the time that this machine has needed so far.
-    due = round(time.time() + min(time.time() - began, 10) + 0.25 * len(cases) + 1 + (kill_before or 0), 3)
-    for case in cases.values():
-        desk.case("send-later", case, "It has left.", "--at", datetime.datetime.fromtimestamp(due, datetime.UTC).isoformat())
+    cluster = desk.cluster
+    mails, cases, leader, due = desk.schedule(quiet, kill_before or 0.2)
+    hasty, *names = mails
     time.sleep(max(0, due - (kill_before or 0.2) - time.time()))
     if kill_before:
         cluster.stop(leader, signal.SIGKILL)
@@ -78,11 +88,11 @@ def send_round(desk, number, quiet, kill_before):
 ])
 def test_a_scheduled_email_leaves_once_and_never_early_unless_the_customer_wrote(post, cluster, kills, quiet):
     desk, killed = Desk(cluster, post), None
-    for number, kill_before in enumerate(kills):
+    for kill_before in kills:
         if killed:
             cluster.start([killed], *desk.options)
             until("the node is back", lambda: None not in cluster.versions()[1])
-        leader, lateness = send_round(desk, number, quiet, kill_before)
+        leader, lateness = send_round(desk, quiet, kill_before)
         killed = kill_before and leader
         what = f"coordinator killed {kill_before} s before" if kill_before else "no kill"
         print(f"{what}: {len(lateness)} emails arrived {min(lateness):.2f} to {max(lateness):.2f} s after their time", flush=True)

@@ -99,9 +99,19 @@ final class MailboxReaders: MailboxProgress {
                         }
                     }
                 }
-            } while await pause(Self.checkInterval)
+            } while await awaitCheck()
             state.withLock { $0.isStopping = true }
         }
+    }
+
+    /// Waits for the next check, which comes early if this node becomes the coordinator: scheduled
+    /// replies wait for its first read. Returns false if the task is cancelled.
+    private func awaitCheck() async -> Bool {
+        let (wasLeader, parts) = (context.system.isLeader, 5)
+        for _ in 0..<parts where wasLeader || !context.system.isLeader {
+            guard await pause(Self.checkInterval / parts) else { return false }
+        }
+        return true
     }
 
     /// Fetches any missing decryption keys for `secrets` from peers. Every node does this in
