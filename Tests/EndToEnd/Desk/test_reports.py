@@ -26,7 +26,7 @@ def test_a_supervisor_finds_last_weeks_slowest_queue_and_the_busiest_hour(cluste
     node.ctl("agent", "add", "eva", "--team", "default")
     sam = node.ctl("token", "issue", "sam")[0]["secret"]
     quick, slow, _ = (
-        node.ctl("case", "create", title, "--message", "Help", "--requester-address", "ann@kund.example", "--queue", queue, token=sam)[0]["id"]
+        node.ctl("case", "create", "--message", title, "--requester-address", "ann@kund.example", "--queue", queue, token=sam)[0]["id"]
         for title, queue in (("No light", "default"), ("Charged twice", "billing"), ("Forgotten", "billing")))
     node.ctl("case", "resolve", quick, "Done.", token=sam)
     cluster.stop(1)
