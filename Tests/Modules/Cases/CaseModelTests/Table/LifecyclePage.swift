@@ -200,7 +200,7 @@ enum LifecyclePage {
         case .targetIsLinked: "The other case must not be closed."
         case .merged: "Only if a merge closed it."
         case .notMerged: "Unless a merge closed it."
-        case .replyWaits: "Unless it has become a draft."
+        case .replyWaits: "Unless it has become a draft. It then acts as a reply or a solution."
         case .hasScheduledReply: "It stays as a draft, unless it is discarded."
         case .once: "Once."
         case .notAlertedYet: "Once for each reason."
