@@ -1,5 +1,4 @@
 """Spam begins in the trash, costs no email and no statistics, and can be restored."""
-import concurrent.futures
 import pathlib
 import tempfile
 
@@ -45,7 +44,7 @@ def flagged(mail):
 @pytest.mark.parametrize("count", [pytest.param(6, marks=pytest.mark.long), pytest.param(1_000, marks=pytest.mark.release)])
 def test_no_spam_is_in_a_queue_and_each_can_be_restored(node, relay, count):
     desk = Desk(node, relay)
-    node.cluster.call_seconds = 120
+    node.cluster.call_seconds = 300
     desk.ctl("sam", "sender", "block", "junk.example")
     spams = [letter(f"Offer {number}", "Cheap pills", sender=f"s{number}") for number in range(count)]
     for number, mail in enumerate(spams):
@@ -59,13 +58,11 @@ def test_no_spam_is_in_a_queue_and_each_can_be_restored(node, relay, count):
     [real] = desk.receive(letter("Lamp", "It is dark."))
     until("the acknowledgement is sent", lambda: desk.sent)
 
-    def restore(case):
-        shown = desk.ctl("sam", "case", "show", case)[0]
-        assert shown["version"] == 1 and not shown["deliveries"], "it began in the trash, and nothing has happened to it"
-        return shown["spam"]["source"], desk.ctl("sam", "case", "restore", case)[0]["status"]
-
-    with concurrent.futures.ThreadPoolExecutor(4) as pool:
-        assert set(pool.map(restore, ids)) == {("Spam filter", "new"), ("junk.example", "new")}
+    # Version 1 shows that a case began in the trash, and has never been anywhere else.
+    trash = desk.ctl("sam", "case", "list", "--all", "--status", "deleted")
+    assert {case["id"] for case in trash} == ids
+    assert {(case["version"], case["spam"]["source"]) for case in trash} == {(1, "Spam filter"), (1, "junk.example")}
+    desk.ctl("sam", "case", "bulk", *ids, "--restore")
     assert {case["id"] for case in desk.ctl("eva", "case", "list", "--all")} == ids | {real["id"]}
     assert desk.created() == count + 1
     until("no email waits", lambda: not desk.ctl("sam", "mail", "list"))

@@ -123,7 +123,7 @@ struct EventLine {
         case .markSpam:
             entry.isByStaff
                 ? t.markup("Marked as spam by \(actor)")
-                : log.record.spam.map { "\(t.words(for: $0, name: log.name))" }
+                : log.record.spam.map { "\(t.words(for: $0))" }
                     ?? t.markup("Moved to Trash as spam")
         case .restore: t.markup("Restored by \(actor)")
         default: nil

@@ -63,12 +63,12 @@ struct SpamStep {
 
 extension Language {
     /// Says why a case is in the trash as spam.
-    func words(for spam: Spam, name: (String) -> String) -> String {
+    func words(for spam: Spam) -> String {
         switch spam.reason {
         case _ where spam.source.isEmpty: self("Spam")
         case .trigger: self("Spam: the trigger “\(spam.source)” matched")
         case .blockedSender: self("Spam: \(spam.source) is blocked")
-        case .marked: self("Marked as spam by \(name(spam.source))")
+        case .marked: self("Marked as spam")
         }
     }
 }

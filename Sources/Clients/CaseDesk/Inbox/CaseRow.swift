@@ -43,7 +43,7 @@ struct CaseRow {
         let bounced: HTML = #"<span class="late">\#(t("Not delivered"))</span> · "#
         let text: HTML =
             if let spam = record.spam {
-                "\(t.words(for: spam, name: t.staffName)) · \(t.customer(of: record))"
+                "\(t.words(for: spam)) · \(t.customer(of: record))"
             } else if record.lastMessage == nil, record.call?.hasVoicemail == true {
                 "\(t("Missed call with voicemail"))"
             } else if record.lastMessage == nil {
