@@ -81,7 +81,8 @@ def test_a_macro_works_from_each_status_and_a_retry_repeats_nothing(node):
     runs = [("Ask", "pending"), ("Ask", "pending"), ("Move", "new"), ("assign", "assigned"), ("Ask", "pending"), ("Done", "resolved"), ("Done", "resolved")]
     for number, (name, status) in enumerate(runs):
         words = ("reassign", lamp, "--to", "eva") if name == "assign" else ("macro", lamp, name)
-        assert case(*words, "--key", f"run-{number}")[0]["status"] == status, name
+        receipt = case(*words, "--key", f"run-{number}")[0]
+        assert (receipt["status"], receipt["key"]) == (status, f"run-{number}"), name
     with pytest.raises(Refused, match=re.escape("queue billing was refused")):
         case("macro", lamp, "Move", "--key", "late")
 

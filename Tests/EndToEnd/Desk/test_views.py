@@ -33,6 +33,8 @@ def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     case, _ = floor.mail("Smoke")
     sam("case", "update", case, "--priority", "urgent")
     expect(page.locator("#views [aria-current] .count")).to_have_text("2")
+    expect(page.locator(f"#arrived:visible, #case-{case}")).to_be_visible()
+    eva.show_arrived()
     expect(rows).to_have_count(2)
     pictures(eva, "view")
 

@@ -11,7 +11,7 @@ public struct MacroResult: Sendable {
         public let error: CaseClientError
     }
 
-    /// The case after the last change. Nil if nothing changed.
+    /// The case after the last change, with the key of the whole macro. Nil if nothing changed.
     public var receipt: Receipt?
     /// The steps that were refused, in order. All others are done.
     public var refusals: [Refusal] = []
@@ -64,6 +64,7 @@ extension CaseClient.Cases {
             // The other steps hold whatever has happened to the case meanwhile.
             run.version = nil
             for (number, step) in steps.all.enumerated() { try await run.perform(step, number) }
+            run.result.receipt?.idempotencyKey = key
             return run.result
         } catch {
             var error = error
