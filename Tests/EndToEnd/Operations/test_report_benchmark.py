@@ -12,10 +12,11 @@ from cluster import BIN, Cluster, until
 ])
 def test_reports_on_a_year_add_up(cases, shards, repeats):
     with Cluster() as cluster:
-        cluster.start([1], "--bootstrap", "--shards", str(shards))
+        cluster.protection = lambda _: ["--plaintext"]
+        cluster.start([1], "--shards", str(shards))
         until("all shards have version 5", lambda: cluster.row_counts(1, "figure_marks") == [1] * shards)
         cluster.stop(1)
         subprocess.run([f"{BIN}/casebench", "fill-year", "--data-dir", cluster.work / "data-1", "--cases", str(cases)], check=True)
-        cluster.start([1])
+        cluster.start([1], "--shards", str(shards))
         subprocess.run([f"{BIN}/casebench", "report", "--plaintext", "--server", cluster.address(1), "--admin-token-file", cluster.token_file("admin"),
                         "--cases", str(cases), "--repeats", str(repeats)], check=True)
