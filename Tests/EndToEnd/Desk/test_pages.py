@@ -106,8 +106,8 @@ def pages(page, node, *starts):
     while waiting:
         address = urllib.parse.urlsplit(waiting.popleft())
         kind = re.sub(r"/desk/[^/]+/|;.*|(?<=/merge)/\w+", "", address.path), *sorted(urllib.parse.parse_qs(address.query).keys() - {"back"})
-        # The choices of the search and of the reports combine freely, and all lead to the same page.
-        kind = kind[:1] if address.path in ("/find", "/reports") else kind
+        # The choices of the search, the reports and a new view combine freely, and all lead to the same page.
+        kind = kind[:1] if address.path in ("/find", "/reports", "/views/new") else kind
         if kind in seen or NO_PAGE.search(address.path):
             continue
         seen.add(kind)

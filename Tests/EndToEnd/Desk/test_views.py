@@ -64,6 +64,12 @@ def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     expect(rows).to_have_count(1)
     expect(page.locator("#views [aria-current]")).to_have_text("Invoices")
 
+    # The counts are live beside any list.
+    sam("view", "add", "Low", "--priority", "low", "--shared")
+    page.goto(f"{node.address}/desk/mine")
+    sam("case", "update", case, "--priority", "low")
+    expect(page.locator("#count-shared\\.Low")).to_have_text("1")
+
     # A view outlives its queue, and breaks no page.
     sam("case", "close", hidden, "Done")
     node.ctl("queue", "remove", "billing")

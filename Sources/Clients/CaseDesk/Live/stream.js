@@ -82,7 +82,9 @@ function holdView() {
 }
 async function viewsOfTabs() {
   const locks = (await navigator.locks.query()).held.filter(({ name }) => name.startsWith(viewLock));
-  const views = new Set([ownView() ?? "mine", ...locks.map(({ name }) => name.slice(viewLock.length))]);
+  // Naming one saved view makes the stream follow the counts of all. Most users have none, and so cost no reads.
+  const saved = document.querySelector("#views :is([id^='count-view.'], [id^='count-shared.'])")?.id.slice("count-".length);
+  const views = new Set([ownView() ?? "mine", ...saved ? [saved] : [], ...locks.map(({ name }) => name.slice(viewLock.length))]);
   let length = 0;
   return [...views].filter(view => (length += encodeURIComponent(view).length + 3) < viewsLengthMax);
 }
