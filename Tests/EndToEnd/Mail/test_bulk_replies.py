@@ -46,7 +46,7 @@ def at_the_desk(cluster, listed):
 def in_the_terminal(cluster, listed):
     """One run must outlast the kills, and a second one must add nothing."""
     for _ in range(2):
-        done = subprocess.run(cluster.command("sam", "case", "bulk", "-", "--reply", REPLY, "--resolve", "--key", "outage"),
+        done = subprocess.run(cluster.command("sam", "case", "bulk", "-", "--reply", REPLY, "--resolve", "--key", "outage", seconds=10),
                               input="\n".join(map(json.dumps, listed)), capture_output=True, text=True, timeout=PATIENCE)
         assert done.returncode == 0, done.stderr
         assert [json.loads(line)["outcome"] for line in done.stdout.splitlines()] == ["done"] * len(listed)
@@ -57,6 +57,7 @@ def in_the_terminal(cluster, listed):
 @pytest.mark.parametrize("answer", [at_the_desk, in_the_terminal])
 def test_each_of_500_customers_gets_one_email_while_nodes_are_killed(cluster, answer, count=500):
     options = ["--shards", "6", "--initial-members", cluster.members()]
+    cluster.call_seconds = PATIENCE
     cluster.work.chmod(0o755)  # Exim delivers as another user.
     cluster.start(NODES, *options)
     until("an admin token", lambda: list(cluster.work.glob("data-*/admin.token")))

@@ -135,6 +135,7 @@ struct BulkPage {
             "\("{customer}") becomes the customer's name, \("{first_name}") their first name, and \("{agent}") the agent's name."
         )
         let statuses = [
+            ("", t("As after any reply")),
             (CaseStatus.pending.label, t("Set to Pending")), (BulkForm.keepOpen, t("Keep open")),
             (CaseStatus.resolved.label, t("Resolve")),
         ]

@@ -52,14 +52,12 @@ struct BulkResult: Component {
             let steps = outcome.refusedSteps.map {
                 "\(t.label(of: $0.step)) – \(words(for: $0.error))"
             }
-            return (steps + (isOneStep ? [] : [t("Any other steps were done.")])).joined(
-                separator: " "
-            )
+            let sent = bulk.form["text"].isEmpty ? [] : [t("The reply was sent.")]
+            let rest = bulk.steps.all.count > steps.count ? [t("The other steps were done.")] : []
+            return (sent + steps + rest).joined(separator: " ")
         }
         return words(for: error)
     }
-
-    private var isOneStep: Bool { bulk.form["text"].isEmpty && bulk.steps.all.count == 1 }
 
     private func words(for error: CaseClientError) -> String {
         if error.outcomeUnknown {

@@ -46,7 +46,7 @@ function show(pane) {
     dialog.oncancel = event => { if (isRunning) event.preventDefault(); isStopped = true; };
     // A search's results get no live updates.
     dialog.onclose = () => isRunning ? dialog.showModal() : (dialog.remove(), hasChanged && document.querySelector("#hits") && location.reload());
-    document.querySelector("#bulk").after(dialog);
+    document.body.prepend(dialog);
     dialog.showModal();
   }
   restore(pane);

@@ -36,7 +36,7 @@ function escape({ target }) {
 }
 
 document.addEventListener("pointerdown", ({ target }) => {
-  for (const menu of document.querySelectorAll(":is(#nav, #cases) .move[open]")) menu.open = menu.contains(target);
+  for (const menu of document.querySelectorAll(":is(#nav, #cases, #bulk) .move[open]")) menu.open = menu.contains(target);
 });
 
 document.addEventListener("keydown", event => {
