@@ -14,6 +14,13 @@ import Testing
         cluster.must(.setSettings([NamedValue("mail-domains", "help.acme.example")]))
     }
 
+    @Test mutating func theUpgradeAddsTheSpamFilterOnce() throws {
+        #expect(TestCluster.founded().state.triggers.isEmpty)
+        #expect(try cluster.reloaded().triggers.map(\.header) == ["X-Spam-Flag"])
+        cluster.must(.removeTrigger("Spam filter"), .raiseClusterVersion(5))
+        #expect(cluster.state.triggers.isEmpty)
+    }
+
     @Test func aTypedSenderHasOneSpelling() {
         let names: KeyValuePairs<String, String?> = [
             "Ann@Example.NET": "ann@example.net", "Example.NET": "example.net",

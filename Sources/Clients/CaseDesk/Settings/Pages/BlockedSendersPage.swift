@@ -69,14 +69,18 @@ struct BlockedSendersPage {
     }
 
     private func row(_ sender: BlockedSender) -> [HTML] {
-        let who = data.staff.first { $0.name == sender.blockedBy }?.title ?? sender.blockedBy
-        let origin = sender.caseID == nil ? t("Blocked by \(who)") : t("Marked as spam by \(who)")
+        let who = SettingsPage.name(
+            data.staff.first { $0.name == sender.blockedBy }?.title ?? sender.blockedBy
+        )
+        let origin =
+            sender.caseID == nil
+            ? t.markup("Blocked by \(who)") : t.markup("Marked as spam by \(who)")
         return [
             "\(SettingsPage.name(sender.name))<small>\(origin) · \(Frame.time(sender.blockedAtMs))</small>",
             """
             <form method="post" action="\(data.url("\(data.section.path)/unblock"))">\
             \(Frame.hidden("key", data.key))\(Frame.hidden("sender", sender.name))\
-            <button aria-label="\(t("Unblock \(sender.name)"))">\(t("Unblock"))</button></form>
+            <button>\(t("Unblock")) <span class="unseen" translate="no">\(sender.name)</span></button></form>
             """,
         ]
     }

@@ -30,22 +30,22 @@ struct TriggerList: Component {
             let state: HTML? = isOff ? " disabled" : pressed == step ? " autofocus" : nil
             return """
                 <button class="icon bare \(step)" name="step" value="\(step) \(place)" aria-label="\(label)" \
-                title="\(label)"\(state)>\(Icon.up.html())</button>
+                title="\(label)" aria-describedby="trigger-\(position)"\(state)>\(Icon.up.html())</button>
                 """
         }
         let isAtEnd = pressed == "up" && position == 1 || pressed == "down" && isLast
         let focus: HTML? = isAtEnd || ["on", "off"].contains(pressed) ? " autofocus" : nil
         return """
             <li class="\(trigger.disabled ? "off" : "")"><div>\
-            <a class="link" href="\(data.url(of: .triggers, named: name))" translate="no">\(name)</a>\
+            <a class="link" id="trigger-\(position)" href="\(data.url(of: .triggers, named: name))" translate="no">\(name)</a>\
             <dl><dt>\(t("When", context: "trigger"))</dt><dd>\(all(conditions(of: trigger)))</dd>\
             <dt>\(t("Then"))</dt><dd>\(joined(actions(of: trigger), ", "))</dd></dl></div>\
             <form method="post" action="\(data.url("\(data.section.path)/change", ["name": name]))" data-plain>\
             <button name="step" value="\(trigger.disabled ? "on" : "off")" role="switch" \
-            aria-checked="\(trigger.disabled ? "false" : "true")" aria-label="\(name)"\(focus)>\
+            aria-checked="\(trigger.disabled ? "false" : "true")" aria-labelledby="trigger-\(position)"\(focus)>\
             <span aria-hidden="true">\(trigger.disabled ? t("Off") : t("On"))</span></button>\
-            \(arrow("up", to: position - 1, t("Move “\(name)” up"), isOff: position == 1))\
-            \(arrow("down", to: position + 1, t("Move “\(name)” down"), isOff: isLast))</form></li>
+            \(arrow("up", to: position - 1, t("Move up"), isOff: position == 1))\
+            \(arrow("down", to: position + 1, t("Move down"), isOff: isLast))</form></li>
             """
     }
 
