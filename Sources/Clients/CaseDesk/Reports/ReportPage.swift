@@ -137,7 +137,7 @@ struct ReportPage {
             let name = breakdown.title(of: row)
             let sentence =
                 metric == .resolutionAverage
-                ? t("\(name) was slowest to resolve cases.") : t("\(name) was slowest to respond.")
+                ? t("Slowest to resolve: \(name)") : t("Slowest to respond: \(name)")
             return finding("breakdown", sentence, "\(metric.title(t)): \(metric.text(in: row, t))")
         }
         if let peak = hours.peak, let sentence = hours.sentence(t) {
