@@ -1,11 +1,15 @@
 """Staff who are offline get emails. The nodes' clocks jump, so that minutes pass at once."""
 
 import signal
+import time
 
 import pytest
 
 from cluster import CASENODE, until
 from mailsystem import letter, text
+
+# A node follows a jump of more than a minute only when it has lasted for two seconds.
+STEP_SECONDS = 4
 
 
 @pytest.mark.parametrize("nodes", [pytest.param([1], marks=pytest.mark.long), pytest.param([1, 2, 3], marks=pytest.mark.release)], ids=["one", "three"])
@@ -29,9 +33,18 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
     def submit(mail):
         return ctl("sam", "intake", "mail", "-", text=mail.as_string())[0]
 
-    def await_mails(count, step=16):
-        """Lets time pass until so many emails have come, and returns their recipients."""
-        until(f"{count} emails", lambda: len(relay.mails) >= count or let_pass(step) or not ctl("admin", "cluster", "status"))
+    def await_mails(count, step=31):
+        """Lets time pass in steps until so many emails have come, and returns their recipients."""
+        stepped_at = None
+
+        def have_come():
+            nonlocal stepped_at
+            if len(relay.mails) < count and (not stepped_at or time.monotonic() > stepped_at + STEP_SECONDS):
+                let_pass(step)
+                stepped_at = time.monotonic()
+            return len(relay.mails) >= count
+
+        until(f"{count} emails", have_come)
         return [name for name, _ in relay.mails]
 
     let_pass(0)
@@ -56,7 +69,6 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
     ctl("eva", "case", "read-mention", read)
     submit(letter("Re: Answered", "Secret words", answers=first))
     ctl("sam", "case", "reassign", assigned, "--to", "eva")
-    let_pass(31)
     assert await_mails(1) == ["eva"]
     mail = relay.mails[0][1]
     assert mail["Auto-Submitted"] != "no" and "AutoReply" in mail["X-Auto-Response-Suppress"]
@@ -65,7 +77,6 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
 
     # Zed's email shows that the coordinator has seen the mention, and has held Eva's back.
     ctl("sam", "case", "note", mentioned, "@eva @quiet @zed Secret words")
-    let_pass(31)
     assert await_mails(2) == ["eva", "zed"]
     assert relay.mails[1][1]["Subject"].startswith("Du har nämnts: Mentioned")
 
@@ -77,10 +88,10 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
     coordinator = next(node for node in nodes if "became coordinator" in cluster.log(node))
     cluster.stop(coordinator, signal.SIGKILL)
     running.remove(coordinator) if len(nodes) > 1 else start(coordinator)
-    assert await_mails(3, step=120) == ["eva", "zed", "eva"]
+    assert await_mails(3, step=630) == ["eva", "zed", "eva"]
     mail = relay.mails[2][1]
     assert mail["Subject"].startswith("You were mentioned: Mentioned") and text(mail).count("/desk/") == 1
 
     ctl("sam", "case", "note", taken, "@zed")
-    assert await_mails(4, step=120) == ["eva", "zed", "eva", "zed"]
+    assert await_mails(4) == ["eva", "zed", "eva", "zed"]
     assert text(relay.mails[3][1]).count("/desk/") == 1
