@@ -59,3 +59,6 @@ def test_spam_and_triggers_are_managed_at_the_desk(node, browser, floor, picture
     assert [(t["name"], t["disabled"]) for t in node.ctl("trigger", "list", token=token)] == [("Theft", False), ("Spam filter", True)]
     urgent, _ = floor.mail("Card stolen")
     assert node.ctl("case", "show", urgent, token=token)[0]["priority"] == "urgent"
+    page.goto(f"{node.address}/desk/mine/{urgent}")
+    sam.see("Trigger “Theft” applied")
+    pictures(sam, "trigger-applied")
