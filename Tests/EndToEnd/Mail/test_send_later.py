@@ -44,10 +44,11 @@ class Desk:
 
     def schedule(self, quiet, lead):
         """Schedules replies to new customers, for a time that is still `lead` seconds away afterwards. A slow machine gets a new try."""
-        for margin in (0.5, 5, 30):
+        for factor in (1.5, 4, 16):
             mails, cases = self.ask([f"c{self.count + index}" for index in range(quiet + 1)])
+            began = time.time()
             leader = self.cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
-            due = round(time.time() + lead + margin + 0.15 * len(cases), 3)
+            due = round(time.time() + lead + 0.5 + factor * len(cases) * (time.time() - began), 3)
             with contextlib.suppress(Refused):
                 for case in cases.values():
                     self.case("send-later", case, "It has left.", "--at", datetime.datetime.fromtimestamp(due, datetime.UTC).isoformat())
