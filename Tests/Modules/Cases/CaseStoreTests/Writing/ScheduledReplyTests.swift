@@ -111,10 +111,11 @@ import Testing
             try fixture.act(People.bo, .sendScheduledReply(entry: 0), on: id)
                 == .refused(.notOwner(action: .sendScheduledReply))
         )
-        #expect(
-            try fixture.succeed(People.boss, .sendScheduledReply(entry: 0), on: id).status
-                == .resolved
-        )
+        var now = command(People.boss, .sendScheduledReply(entry: 0), on: id)
+        now.mail = MailFacts(domain: "example.com", incarnation: 1)
+        fixture.log.add(now)
+        try fixture.applyPending()
+        #expect(try fixture.record(id).status == .resolved)
         try sweep(at: due)
         #expect(try sent(id).map(\.by) == [People.boss.id])
     }
