@@ -70,7 +70,7 @@ import Testing
         ]
         for (field, change) in changes {
             let refusal = cluster.apply(.putTrigger(trigger("a", change))).refusal
-            #expect("\(refusal as Any)".contains("\"trigger.\(field)\""), "\(field)")
+            #expect(refusal?.description.hasPrefix("trigger.\(field): ") == true, "\(field)")
         }
     }
 
