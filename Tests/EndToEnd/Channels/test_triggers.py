@@ -6,9 +6,9 @@ import secrets
 import subprocess
 
 import grpc
-import mailsystem
 import pytest
 
+import mailsystem
 from cluster import SEED, until
 
 
@@ -137,9 +137,12 @@ def test_a_test_lists_the_cases_on_which_the_trigger_then_acts(centre, count):
         def one(number):
             sender = draw.choice(["ann@kund.example", "bo@kund.example", "cia@mail.shop.example"])
             match number % 10:
-                case 0: return centre.visit(words(), sender, form=draw.random() < 0.5)
-                case 1: return centre.create(words(), sender, send=draw.random() < 0.5)
-                case 2: return centre.ring(f"+4670123456{draw.randrange(3)}")
+                case 0:
+                    return centre.visit(words(), sender, form=draw.random() < 0.5)
+                case 1:
+                    return centre.create(words(), sender, send=draw.random() < 0.5)
+                case 2:
+                    return centre.ring(f"+4670123456{draw.randrange(3)}")
             return centre.email(f"{words()}\n\nOn Monday, Bo <bo@kund.example> wrote:\n> {words()}\n", sender, draw.choice(["help", "night"]),
                                 f"{draw.choice(['Re:', 'About'])} {words()}", [f"X-Priority: {draw.choice(['1 (High)', 'highest', 'low'])}"])
         return [one(number) for number in range(count)]

@@ -19,7 +19,8 @@ def test_a_mention_reaches_only_those_who_may_read_until_they_open_the_case(floo
     eva.page.goto(f"{node.address}/desk/mentions")
     eva.see("No unread mentions", "main")
     # The tab that raises a notification tells the others of it.
-    eva.page.evaluate("() => { (window.tabs = new BroadcastChannel(`alerts ${document.documentElement.dataset.reader}`)).onmessage = ({ data }) => { window.told = data; }; }")
+    eva.page.evaluate("() => { (window.tabs = new BroadcastChannel(`alerts ${document.documentElement.dataset.reader}`))"
+                      ".onmessage = ({ data }) => { window.told = data; }; }")
 
     sam = Screen(browser, node.link("sam"))
     sam.page.goto(f"{node.address}/desk/all/{case}")

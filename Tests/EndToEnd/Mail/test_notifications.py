@@ -59,7 +59,8 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
     ctl("eva", "agent", "notifications", "on")
     ctl("admin", "agent", "notifications", "on", "--name", "zed", "--email-language", "sv")
     first = letter("Answered", "Secret words")
-    answered, assigned, mentioned, read, taken = (submit(mail)["id"] for mail in [first, *(letter(title, "Secret words") for title in ("Assigned", "Mentioned", "Read", "Taken"))])
+    others = [letter(title, "Secret words") for title in ("Assigned", "Mentioned", "Read", "Taken")]
+    answered, assigned, mentioned, read, taken = (submit(mail)["id"] for mail in [first, *others])
     for case in answered, taken:
         ctl("eva", "case", "take", case)
     for name in "eva", "quiet", "zed":

@@ -1,4 +1,3 @@
-import CaseAPI
 import CaseModel
 import Primitives
 import Testing
