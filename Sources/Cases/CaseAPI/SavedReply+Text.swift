@@ -1,8 +1,17 @@
 extension SavedReply {
+    /// Longer names are messages.
+    private static let nameBytesMax = 100
+
     /// Returns the text with `{customer}`, `{first_name}` and `{agent}` filled in. Without a
     /// customer's name, the space before its placeholder goes too.
+    ///
+    /// Anybody can write a link as the name beside a stranger's address, and a bulk reply leaves
+    /// unread. A name with markup, an address or a domain in it therefore counts as none.
     public func text(customer: String, agent: String) -> String {
-        let name = customer.split(separator: " ").joined(separator: " ")
+        let isName =
+            customer.utf8.count <= Self.nameBytesMax
+            && !customer.contains(/[\[\]*@\/:]|\.\p{Ll}{2}|\.\p{Lu}{2}/)
+        let name = isName ? customer.split(separator: " ").joined(separator: " ") : ""
         // Directories write "Berg, Ann".
         let first = name.split(separator: ",").last?.split(separator: " ").first ?? ""
         return text.replacing("{agent}", with: agent).replacing(/( ?)\{(customer|first_name)\}/) {

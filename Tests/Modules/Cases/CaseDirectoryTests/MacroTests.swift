@@ -60,4 +60,16 @@ import Testing
     @Test func onlyStepsNeedVersion5() {
         #expect(macro("Hi").versionNeeded < 5 && macro("Hi", .addTag("a")).versionNeeded == 5)
     }
+
+    @Test func aNameThatCouldBecomeALinkIsNotFilledIn() {
+        func greeting(_ name: String) -> String {
+            SavedReply.with { $0.text = "Hello {customer}," }.text(customer: name, agent: "")
+        }
+        for name in ["Åsa O'Neil-Berg", "J.R. Smith Jr.", "St.Clair", "李明"] {
+            #expect(greeting(name) == "Hello \(name),")
+        }
+        for name in ["[Sign in](https://x)", "Visit evil.example", "EVIL.COM", "a@b", "**Now**"] {
+            #expect(greeting(name) == "Hello,")
+        }
+    }
 }
