@@ -60,7 +60,8 @@ extension CaseStep {
 extension CaseRecord {
     /// The milestones that the statistics count.
     fileprivate var counted: [Milestone] {
-        if spam != nil { return [] }
+        // An answered case stays, or its owner could remove a bad result by calling it spam.
+        if spam != nil, milestones[.firstResponse] == nil { return [] }
         return milestones[.setAside] == nil ? milestones : milestones.filter { $0.kind == .thanked }
     }
 

@@ -118,13 +118,19 @@ import Testing
 
     @Test mutating func spamCountsNowhereUntilItIsRestored() throws {
         try begin { $0.tags = ["lamp"] }
-        try act(Self.says("Who is this?"), by: .owner)
-        try act(.transferToQueue(Fixture.otherQueue, reason: ""), by: .owner)
         let before = sum()
         try act(.markSpam, by: .supervisor)
         #expect(sum() == CaseStatistics() && sum(tag: "lamp") == CaseStatistics())
         try act(.restore, by: .supervisor)
-        #expect(sum() == before && before.created == 1 && before.firstAnswer.count == 1)
+        #expect(sum() == before && before.created == 1)
+    }
+
+    @Test mutating func anAnsweredCaseStaysCountedWhenItIsCalledSpam() throws {
+        try begin { $0.tags = ["lamp"] }
+        try act(Self.says("Who is this?"), by: .owner)
+        try act(.transferToQueue(Fixture.otherQueue, reason: ""), by: .owner)
+        try act(.markSpam, by: .supervisor)
+        #expect(sum().created == 1 && sum(tag: "lamp").firstAnswer.count == 1)
     }
 
     @Test mutating func aFollowUpThatIsOnlyAThankYouIsNoCase() throws {
