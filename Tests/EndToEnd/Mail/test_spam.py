@@ -82,8 +82,10 @@ def test_spam_blocks_its_sender_but_never_their_reply_to_our_email(node, relay):
         with pytest.raises(Refused, match="wrong-role"):
             desk.ctl("eva", *words)
 
-    in_thread, reply = desk.receive(letter("Re: Offer", "More", answers=first), flagged(letter("Re: Offer", "Hello?", answers=acknowledgement)))
-    assert (in_thread["status"], reply["status"]) == ("deleted", "new")
+    automatic = letter("Re: Offer", "Your ticket has changed", answers=first)
+    automatic["Auto-Submitted"] = "auto-generated"
+    made = desk.receive(letter("Re: Offer", "More", answers=first), automatic, flagged(letter("Re: Offer", "Hello?", answers=acknowledgement)))
+    assert [new["status"] for new in made] == ["deleted", "deleted", "new"] and case["id"] not in [new["id"] for new in made]
 
     # The agent undoes the step, and a late retry of it blocks nobody.
     assert desk.ctl("eva", "case", "restore", case["id"])[0]["unblocked_sender"] == "ann@kund.example"

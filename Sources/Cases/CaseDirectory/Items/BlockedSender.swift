@@ -95,12 +95,14 @@ extension SystemState {
 
     /// Returns the address or number that marking this case as spam blocks, if any.
     ///
-    /// A spammer must not get somebody else blocked. Therefore this is nil for a forged From, for an
-    /// address that a visitor only typed, for a registered customer, and for colleagues, who may have
-    /// forwarded the spam.
-    package func senderToBlock(of record: CaseRecord) -> String? {
+    /// A spammer or an agent must not get somebody else blocked. Therefore this is nil unless the
+    /// customer's own email or call began the case, as `new`. It is also nil for a registered
+    /// customer, and for colleagues, who may have forwarded the spam.
+    package func senderToBlock(of record: CaseRecord, createdAs new: NewCase) -> String? {
         let identity = record.requester.principal.rawValue
-        guard !record.isForged, !record.isSample,
+        guard new.requester.principal == record.requester.principal, !record.isForged,
+            !record.isSample, vouchesForSender(of: new),
+            [.email, .call].contains(new.firstMessage.interaction?.channel) || new.call != nil,
             let name = BlockedSenderRecord.name(ofContact: identity)
         else { return nil }
         let domains = BlockedSenderRecord.domains(of: Self.host(of: name))
@@ -108,6 +110,17 @@ extension SystemState {
             isOwn(address: name) || staff(withEmail: name) != nil
             || mailDomains.contains { domains.contains(where: $0.hasSameBytes) }
         return isColleague ? nil : name
+    }
+
+    /// False if somebody only typed the customer's address into a chat or form, or if a trusted mail
+    /// server could not verify it. Without such a server, every From has to be believed.
+    func vouchesForSender(of new: NewCase) -> Bool {
+        let details = new.firstMessage.interaction?.info ?? []
+        let isTyped =
+            new.requester.principal.rawValue.hasPrefix("visitor:")
+            || details.contains { $0.name == "through" }
+        let isUnproved = details.contains { $0.name == Interaction.sender }
+        return !isTyped && (!isUnproved || settings.trustedMailServers.isEmpty)
     }
 
     private static func host(of address: String) -> String {

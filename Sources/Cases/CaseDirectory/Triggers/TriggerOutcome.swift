@@ -55,9 +55,8 @@ extension NewCase {
             queue = target
             alsoFor.removeAll { $0.team == target.team }
         }
-        if !chosen.contains(.priority), let earned = triggers.compactMap(priority(from:)).first {
-            priority = earned
-        }
+        let earned = triggers.compactMap { priority(from: $0, state) }
+        if !chosen.contains(.priority), let first = earned.first { priority = first }
         for trigger in triggers {
             for tag in trigger.tags where tags.count < CaseLimits.tagsMax && !tags.contains(tag) {
                 tags.append(tag)
@@ -71,8 +70,8 @@ extension NewCase {
     }
 
     /// Returns the trigger's priority, unless the sender has not earned it. A forged email earns
-    /// none above normal. An address that was only typed earns none by being somebody's.
-    private func priority(from trigger: Trigger) -> Priority? {
+    /// none above normal. An address that is only claimed earns none by being somebody's.
+    private func priority(from trigger: Trigger, _ state: SystemState) -> Priority? {
         guard let wanted = trigger.priority, wanted == .high || wanted == .urgent else {
             return trigger.priority
         }
@@ -80,11 +79,8 @@ extension NewCase {
         let isUnverified = [Interaction.forged, Interaction.ownAddress].contains {
             details.contains(NamedValue(Interaction.sender, $0))
         }
-        let isTyped =
-            requester.principal.rawValue.hasPrefix("visitor:")
-            || details.contains { $0.name == "through" }
         let isByIdentity = !trigger.from.isEmpty || !trigger.companies.isEmpty
-        return isUnverified || isTyped && isByIdentity ? nil : wanted
+        return isUnverified || isByIdentity && !state.vouchesForSender(of: self) ? nil : wanted
     }
 }
 

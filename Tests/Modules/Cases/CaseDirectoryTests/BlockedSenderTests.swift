@@ -65,7 +65,12 @@ import Testing
     }
 
     @Test func spamBlocksNobodyWhoseAddressASpammerMayHaveBorrowed() {
-        func sender(_ principal: String, isForged: Bool = false) -> String? {
+        var cluster = cluster
+        func sender(
+            _ principal: String,
+            isForged: Bool = false,
+            _ change: (inout NewCase) -> Void = { _ in }
+        ) -> String? {
             let requester = Requester(principal: PrincipalID(principal), address: "ann@example.org")
             var record = CaseRecord(
                 id: Self.caseID,
@@ -75,8 +80,25 @@ import Testing
                 at: .zero
             )
             record.isForged = isForged
-            return cluster.state.senderToBlock(of: record)
+            var new = NewCase(
+                requester: requester,
+                channel: .email,
+                firstMessage: CaseMessage(text: "", interaction: Interaction(channel: .email)),
+                queue: QueueFacts(id: record.queue, team: record.team)
+            )
+            change(&new)
+            return cluster.state.senderToBlock(of: record, createdAs: new)
         }
+        let ann = "mailto:ann@example.org"
+        // Staff typed the address, staff changed it, and a form passed it on.
+        #expect(sender(ann) { $0.firstMessage.interaction?.channel = .api } == nil)
+        #expect(sender(ann) { $0.requester.principal = PrincipalID("mailto:bo@x.example") } == nil)
+        let form = NamedValue("through", "form@acme.example")
+        #expect(sender(ann) { $0.firstMessage.interaction?.info = [form] } == nil)
+        let unproved = NamedValue(Interaction.sender, Interaction.notProved)
+        #expect(sender(ann) { $0.firstMessage.interaction?.info = [unproved] } != nil)
+        cluster.must(.setSettings([NamedValue("trusted-mail-server", "mx.acme.example")]))
+        #expect(sender(ann) { $0.firstMessage.interaction?.info = [unproved] } == nil)
         #expect(sender("mailto:ann@example.org") == "ann@example.org")
         #expect(sender("tel:+46701234567") == "+46701234567")
         #expect(sender("mailto:ann@example.org", isForged: true) == nil)

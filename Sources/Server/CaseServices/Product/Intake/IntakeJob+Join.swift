@@ -41,6 +41,11 @@ extension IntakeJob {
         }
         let senderRole = self.senderRole(in: cases, saying: text)
         switch (record.status, senderRole) {
+        // Spam may be a mistake, so a program's next email in its thread must not be lost.
+        case (.deleted, .nobody)
+        where record.spam != nil && !record.isErased && contact.automatic != .bounce
+            && answered(on: record.id).isEmpty:
+            return try await create(after: record, by: senderRole)
         // Discard automatic mail about a deleted case, such as a bounce, because it may quote
         // content that was erased.
         case (.deleted, .nobody):

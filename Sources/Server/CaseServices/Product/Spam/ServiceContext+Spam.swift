@@ -23,7 +23,10 @@ extension ServiceContext {
             // A late retry finds the case restored, and must not block its sender again.
             guard let record = try await query(ReadRecord(marked.id), of: shard), record.spam != nil
             else { return receipt }
-            if let name = system.machine.state.senderToBlock(of: record) {
+            let creation = try await query(ReadCreation(id: record.id, withRaw: false), of: shard)
+            if let new = creation?.new,
+                let name = system.machine.state.senderToBlock(of: record, createdAs: new)
+            {
                 try await block(.init(name: name, blockedBy: command.actor.id, caseID: record.id))
             }
             try await catchUpDirectory()
