@@ -119,7 +119,7 @@ def follow_the_checklist(mia, node, pictures):
     pictures(mia, "checklist-nearly-done")
 
     mia.click("Settings", "#views")
-    mia.click("Saved replies")
+    mia.click("Saved replies and macros")
     mia.click("Add saved reply")
     mia.fill(name="technician", text="A technician will come tomorrow.")
     mia.click("Add")

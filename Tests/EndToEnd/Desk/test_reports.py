@@ -46,6 +46,8 @@ def test_a_supervisor_finds_last_weeks_slowest_queue_and_the_busiest_hour(cluste
     page.get_by_role("link", name="Last week").click()
     screen.see("Last week", ".periods [aria-current] >> nth=0")
     screen.see("Slowest to resolve: Billing", ".findings")
+    expect(page.locator(".findings li").first).to_contain_text("Last week")
+    expect(page.locator("#breakdown thead")).to_contain_text("UnassignedOpenPending or parked")
     screen.see("The team is busiest on Tuesday, 10:00–11:00.", ".findings")
     expect(page.locator("#breakdown tbody tr").first).to_contain_text("Billing5 hSlowest")
     pictures(screen, "reports")

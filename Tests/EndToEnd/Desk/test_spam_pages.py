@@ -33,6 +33,7 @@ def test_spam_and_triggers_are_managed_at_the_desk(node, browser, floor, picture
     sam.submit(sender="not a sender")
     expect(page.locator("#field-sender-error")).to_contain_text("Enter an email address")
     sam.submit(sender="@Junk.example")
+    sam.see("everybody at junk.example now go to the Trash", "main")
     expect(page.locator("main tbody tr")).to_have_text([re.compile("^junk.example"), re.compile("^kim@kund.example")])
     pictures(sam, "blocked-senders")
     page.get_by_role("button", name="Unblock kim@kund.example").click()
@@ -40,7 +41,7 @@ def test_spam_and_triggers_are_managed_at_the_desk(node, browser, floor, picture
 
     # "Test" needs no name, and keeps what is typed. The cluster's refusal stands at its field.
     page.goto(f"{node.address}/settings/triggers/new")
-    page.get_by_label("The subject or message contains").fill("charged twice\nstolen")
+    page.get_by_label("The subject or message contains").fill("charged twice, stolen\nlost")
     page.get_by_role("button", name="Test", exact=True).click()
     expect(page.locator("#matches a")).to_have_text(["Invoice charged twice"])
     pictures(sam, "trigger-test")
@@ -48,7 +49,7 @@ def test_spam_and_triggers_are_managed_at_the_desk(node, browser, floor, picture
     expect(page.locator("#field-header-error")).to_be_visible()
     sam.submit(header="")
     rows = page.locator(".triggers > li")
-    expect(rows.last).to_contain_text("the subject or message contains charged twice or stolen")
+    expect(rows.last).to_contain_text("the subject or message contains charged twice, stolen or lost")
     rows.last.get_by_role("button", name="Move up").click()
     expect(rows.first).to_contain_text("set the priority to Urgent, tag it fraud, money")
     page.get_by_role("switch", name="Spam filter").click()

@@ -59,6 +59,8 @@ def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     page.goto(f"{node.address}/find?q=invoice")
     page.get_by_role("link", name="Save as view").click()
     eva.see("Save as view", "h1")
+    eva.see("A view does not search messages", ".warning")
+    pictures(eva, "view-of-search")
     eva.submit(name="Invoices")
     expect(rows).to_contain_text(["Invoice charged twice"])
     expect(rows).to_have_count(1)
@@ -75,3 +77,12 @@ def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     node.ctl("queue", "remove", "billing")
     page.goto(f"{node.address}/desk/shared.Billing")
     eva.see("The queue of this view has been removed.", "#cases")
+
+    # The lists scroll in a low window. The account and the switches stay in sight, also on a phone.
+    page.locator("#alerts summary").click()
+    for width in (1280, 390):
+        page.set_viewport_size({"width": width, "height": 560})
+        if width == 390:
+            page.get_by_role("link", name="Menu").click()
+        expect(page.locator("#availability > summary")).to_be_in_viewport(ratio=1)
+        expect(page.get_by_label("Ring for chats")).to_be_in_viewport(ratio=1)

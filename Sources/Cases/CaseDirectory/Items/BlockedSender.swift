@@ -37,7 +37,7 @@ extension BlockedSenderRecord: DirectoryItem {
     }
 
     /// True for two or more labels, of which the last begins with a letter, unlike a phone number's.
-    private static func isDomain(_ text: String) -> Bool {
+    package static func isDomain(_ text: String) -> Bool {
         let labels = text.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
         func isLetter(_ byte: UInt8) -> Bool { (97...122).contains(byte) || byte >= 0x80 }
         return labels.count >= 2 && labels.last?.first.map(isLetter) == true

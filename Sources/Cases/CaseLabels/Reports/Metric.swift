@@ -119,7 +119,7 @@ package enum Metric: String, CaseIterable, Sendable {
         case .csat: t("The share of satisfaction ratings that are 4 or 5 out of 5.")
         case .open: t("Assigned and open cases at the end of the period.")
         case .pending: t("Pending and parked cases at the end of the period.")
-        case .backlog: t("Unassigned, open and pending cases at the end of the period.")
+        case .backlog: t("Unassigned, open, pending and parked cases at the end of the period.")
         case .closed, .resolutionMedian, .resolutionP90, .rating, .surveys, .unassigned: nil
         }
     }

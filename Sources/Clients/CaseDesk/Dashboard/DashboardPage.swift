@@ -121,13 +121,16 @@ struct DashboardPage {
         today.map {
             let csv =
                 "\(ReportAddress.path)/\(ReportChart.volume.rawValue).csv?from=\($0.firstDay)&to=\($0.lastDay)"
-            return ReportChart.volume.chart(
+            var chart = ReportChart.volume.chart(
                 of: $0,
                 now: session.now,
                 t,
                 title: t("Today by the hour"),
                 csv: csv
-            ).html
+            )
+            let zone = $0.zone.isEmpty ? "UTC" : $0.zone
+            chart.note += " · " + t("Time zone: \(zone)")
+            return chart.html
         }
     }
 

@@ -70,7 +70,9 @@ function markRow(id) {
 async function put(page, address) {
   const main = page.querySelector("main"), { title } = page;
   if (!hasList(address)) {
+    const { scrollTop } = document.querySelector("#views");
     for (const part of ["#cases", "#views", ".bar", ".find"]) document.querySelector(part).replaceWith(page.querySelector(part));
+    document.querySelector("#views").scrollTop = scrollTop;
     listed = address;
     document.dispatchEvent(new Event("list:shown"));
   } else if (page.querySelector("#cases")) {

@@ -134,7 +134,7 @@ struct CaseRow {
         switch record.status {
         case .parked where record.dueAtMs > 0: return due(t.markup("Until \(time)"))
         case .resolved where record.dueAtMs > 0: return due(t.markup("Closes \(time)"))
-        case .deleted where record.dueAtMs > 0: return due(t.markup("Erased \(time)"))
+        case .deleted where record.dueAtMs > 0: return due(t.markup("Will be erased \(time)"))
         default:
             let isOffer = record.status == .assigned && isOwners && record.dueAtMs > 0
             guard let at = isOffer ? record.dueAtMs : record.slaTargetMs else {

@@ -9,7 +9,7 @@ struct Breakdown: Component {
     static let rowsMax = 100
     private static let metrics: [Metric] = [
         .resolutionAverage, .responseAverage, .created, .resolved, .firstContact, .reopened,
-        .slaMet, .csat, .open, .pending,
+        .slaMet, .csat, .unassigned, .open, .pending,
     ]
 
     let address: ReportAddress
@@ -64,11 +64,12 @@ struct Breakdown: Component {
         let rows = Metric.resolutionAverage.ranking(groups).prefix(Self.rowsMax)
         let isOfAgents = address.by == .agent || address.filters[.agent] != nil
         let metrics = Self.metrics.filter { $0 != .created || !isOfAgents }
+        let titles = metrics.map { $0 == .pending ? t("Pending or parked") : $0.title(t) }
         let columns = metrics.map { cells($0, Array(rows)) }
         return Table(
             label: heading(address.by),
             columns: [.init(title: t.word(for: address.by))]
-                + metrics.map { .init(title: $0.title(t), isNumber: $0.unit != .seconds) },
+                + zip(titles, metrics).map { .init(title: $0, isNumber: $1.unit != .seconds) },
             rows: rows.enumerated().map { index, row in [link(to: row)] + columns.map { $0[index] }
             },
             empty: t("No data for this period.")

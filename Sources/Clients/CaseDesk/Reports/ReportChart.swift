@@ -37,7 +37,8 @@ enum ReportChart: String, CaseIterable {
 
     private func note(_ t: Language, _ interval: ReportInterval?) -> String {
         switch (self, interval) {
-        case (.backlog, _): t("Cases that are not resolved: unassigned, open and pending.")
+        case (.backlog, _):
+            t("Cases that are not resolved: unassigned, open, and pending or parked.")
         case (.quality, _): t("The share of SLA targets met, and of cases resolved with one reply.")
         case (.volume, .hour): t("Cases per hour")
         case (.volume, .week): t("Cases per week")

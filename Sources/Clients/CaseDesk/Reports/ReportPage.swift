@@ -129,8 +129,10 @@ struct ReportPage {
 
     /// Says in words which group was slowest, and when the most cases come.
     private func findings(_ breakdown: Breakdown, _ hours: BusiestHours) -> HTML? {
+        let dates = t.text(of: address.days)
+        let period = address.period.map { "\($0.title(t)) · \(dates)" } ?? dates
         func finding(_ section: String, _ sentence: String, _ detail: String) -> HTML {
-            ##"<li><a href="#\##(section)"><b>\##(sentence)</b><span class="soft">\##(detail)</span></a></li>"##
+            ##"<li><a href="#\##(section)"><span class="soft">\##(period)</span><b>\##(sentence)</b><span class="soft">\##(detail)</span></a></li>"##
         }
         var all = [Metric.resolutionAverage, .responseAverage].compactMap { metric -> HTML? in
             guard let row = breakdown.slowest(in: metric) else { return nil }
@@ -154,7 +156,9 @@ struct ReportPage {
         var notes: [String] = []
         if metric == .backlog {
             notes.append(
-                t("\(total.waiting) unassigned, \(total.open) open, \(total.pending) pending")
+                t(
+                    "\(total.waiting) unassigned, \(total.open) open, \(total.pending) pending or parked"
+                )
             )
         } else if metric == .csat, total.surveys > 0 {
             let (count, rating) = (total.surveys, Metric.rating.text(in: total, t))

@@ -32,7 +32,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .hours: t("Business hours")
         case .slas: t("SLAs")
         case .fields: t("Custom fields")
-        case .replies: t("Saved replies")
+        case .replies: t("Saved replies and macros")
         case .triggers: t("Triggers")
         case .blocked: t("Blocked senders")
         case .mailboxes: t("Mailboxes")

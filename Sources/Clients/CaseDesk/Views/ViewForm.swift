@@ -86,7 +86,12 @@ struct ViewForm {
         let words = t(
             "This list matches subjects and customers' names, addresses and phone numbers. It does not read messages."
         )
+        let warning = t(
+            "A view does not search messages, so it may have fewer cases than Search finds. Its words match only subjects and customers' details."
+        )
         let parts: [HTML?] = [
+            form.values["words"].isEmpty
+                ? nil : #"<p class="warning">\#(Icon.warning.html())\#(warning)</p>"#,
             form.field(
                 "name",
                 t("Name"),

@@ -45,21 +45,21 @@ extension SettingsData {
                 "words",
                 t("The subject or message contains"),
                 \.words,
-                hint: t("Whole words or phrases, one on each line. Any one is enough."),
-                invalid: t("Each line needs a letter or a digit.")
+                hint: t("Whole words or phrases, separated by commas or lines. Any one is enough."),
+                invalid: t("Each word or phrase needs a letter or a digit.")
             ),
             lines(
                 "from",
                 t("From", context: "trigger"),
                 \.from,
-                hint: t("Email addresses, domains or phone numbers, one on each line."),
+                hint: t("Email addresses, domains or phone numbers, separated by commas or lines."),
                 invalid: t("Enter addresses or domains, such as ann@example.com or example.com.")
             ),
             lines(
                 "to",
                 t("To", context: "trigger"),
                 \.to,
-                hint: t("Your addresses or phone numbers, one on each line."),
+                hint: t("Your addresses or phone numbers, separated by commas or lines."),
                 invalid: t("Enter email addresses, or phone numbers with their country code.")
             ),
             Property(
@@ -73,6 +73,7 @@ extension SettingsData {
                 "companies",
                 t("The customer's company"),
                 \.companies,
+                splitsAtCommas: false,
                 hint: t("As it is written in their profile, one on each line."),
                 invalid: t("This value is not valid.")
             ),
@@ -131,6 +132,9 @@ extension SettingsData {
             name: "acknowledgement",
             label: t("Acknowledgement"),
             control: Choice(options: options),
+            hint: t(
+                "“As the queue says” means the queue that the case ends up in, after all triggers."
+            ),
             apiNames: ["no_acknowledgement"],
             read: { $0.noAcknowledgement ? "-" : $0.acknowledgement },
             write: { ($0.noAcknowledgement, $0.acknowledgement) = ($1 == "-", $1 == "-" ? "" : $1) }
@@ -168,11 +172,12 @@ extension SettingsData {
         )
     }
 
-    /// A list with one item a line. A `LineList` would split "Acme, Inc." at its comma.
+    /// A list with one item a line. Commas separate items too, except in names like "Acme, Inc.".
     private func lines(
         _ name: String,
         _ label: String,
         _ path: any WritableKeyPath<Trigger, [String]> & Sendable,
+        splitsAtCommas: Bool = true,
         hint: String,
         invalid: String
     ) -> Property<Trigger> {
@@ -186,8 +191,16 @@ extension SettingsData {
             ),
             hint: hint,
             refusals: [.invalid: invalid],
-            read: { $0[keyPath: path].joined(separator: "\n") },
-            write: { $0[keyPath: path] = Self.items(of: $1, separatedBy: \.isNewline) }
+            // A phrase from `casectl` may have a comma. Saving the form must not split it.
+            read: {
+                $0[keyPath: path].map { splitsAtCommas ? $0.replacing(",", with: " ") : $0 }
+                    .joined(separator: "\n")
+            },
+            write: {
+                $0[keyPath: path] = Self.items(of: $1) {
+                    $0.isNewline || splitsAtCommas && $0 == ","
+                }
+            }
         )
     }
 

@@ -36,9 +36,20 @@ struct BlockedSendersPage {
         .first { data.query.given($0.0) != nil }.map { SettingsPage.success($0.1) }
         return SettingsPage(
             data: data,
-            notice: "\(outcome)\(notice)",
+            notice: "\(domainWarning ?? outcome)\(notice)",
             content: #"\#(block)<section class="apart blocked">\#(search)\#(list)</section>"#
         ).html
+    }
+
+    /// Says how far the block of a domain reaches, which may be a public provider's.
+    private var domainWarning: HTML? {
+        senders.first { $0.name == data.query["blocked"] }.map {
+            let text = t(
+                "The whole domain is blocked: new cases from everybody at \($0.name) now go to the Trash. If customers use it too, unblock it and block single addresses."
+            )
+            return
+                #"<div class="outcome needed" role="status">\#(Icon.warning.html())<p>\#(text)</p></div>"#
+        }
     }
 
     private var search: HTML? {

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseDirectory
 import Hummingbird
 import WebPages
 
@@ -14,7 +15,12 @@ extension DeskRoutes {
             let error = try await Self.failure {
                 try await client.directory.blockSender(sender, options: options)
             }
-            guard let error else { return .redirect(to: data.url(nil, ["blocked": "yes"])) }
+            guard let error else {
+                // Only a domain goes into the URL: an address or a number is personal data.
+                let name = BlockedSenderRecord.name(for: sender) ?? ""
+                let blocked = BlockedSenderRecord.isDomain(name) ? name : "yes"
+                return .redirect(to: data.url(nil, ["blocked": blocked]))
+            }
             form.reject("sender", data.obstacle(toBlocking: error))
             let page = try await blockedSenders(calls, data, form)
             return html(page.html, status: Self.status(of: error))
