@@ -49,7 +49,7 @@ def test_spam_and_triggers_are_managed_at_the_desk(node, browser, floor, picture
     expect(page.locator("#field-header-error")).to_be_visible()
     sam.submit(header="")
     rows = page.locator(".triggers > li")
-    expect(rows.last).to_contain_text("the subject or message contains charged twice, stolen or lost")
+    expect(rows.last).to_contain_text("the subject or message contains charged twice or stolen or lost")
     rows.last.get_by_role("button", name="Move up").click()
     expect(rows.first).to_contain_text("set the priority to Urgent, tag it fraud, money")
     page.get_by_role("switch", name="Spam filter").click()
