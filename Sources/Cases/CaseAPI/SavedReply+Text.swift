@@ -2,6 +2,13 @@ extension SavedReply {
     /// Longer names are messages.
     private static let nameBytesMax = 100
 
+    /// The first word in braces that ``text(customer:agent:)`` does not fill in, such as `{name}` or
+    /// `{{ticket.id}}`. Nil if there is none.
+    public var unknownPlaceholder: String? {
+        text.firstMatch(of: /\{(?!(?:customer|first_name|agent)\})\{? ?[\w.\-]{1,40} ?\}\}?/)
+            .map { String($0.output) }
+    }
+
     /// Returns the text with `{customer}`, `{first_name}` and `{agent}` filled in. Without a
     /// customer's name, the space before its placeholder goes too.
     ///

@@ -41,6 +41,10 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
     pictures(eva, "bulk-selected")
 
     page.keyboard.press("r")
+    pane.get_by_label("Message").fill("Hello {first_name}, about {{ticket.id}}")
+    pane.get_by_role("button", name="Continue").click()
+    eva.see("{{ticket.id}} is not a known placeholder", "#bulk-pane")
+    pane.get_by_role("button", name="Back").click()
     pane.get_by_label("Message").fill("Hello {first_name}, it works again.")
     pane.get_by_label("After sending").select_option("resolved")
     pictures(eva, "bulk-reply")
@@ -63,6 +67,10 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
     eva.see("A message came after you selected it", f"#bulk-failed [data-case='{invoice}']")
     eva.see("Only the case's owner or a supervisor", f"#bulk-failed [data-case='{contract}']")
     pictures(eva, "bulk-result")
+    with page.context.expect_page() as tab:
+        pane.locator(f"[data-case='{invoice}']").get_by_role("link", name="Open").click()
+    expect(tab.value.locator("#log")).to_contain_text("And a third time!")
+    tab.value.close()
 
     node.ctl("case", "reassign", contract, "--to", "eva", token=sam)
     pane.get_by_role("button", name="Try again").click()
@@ -97,6 +105,8 @@ def test_casectl_waits_for_the_rate_limit_repeats_nothing_and_names_what_failed(
                               input="\n".join(map(json.dumps, listed)), capture_output=True, text=True)
         return done.returncode, [(line["id"], line["outcome"]) for line in map(json.loads, done.stdout.splitlines())], done.stderr
 
+    _, outcomes, complaints = bulk("--reply", "Hello {name}")
+    assert not outcomes and "{name} is not a known placeholder" in complaints
     node.ctl("case", "close", ids[0], "Duplicate", token=sam)
     node.ctl("settings", "set", "staff-rate", "10")
     for _ in range(2):

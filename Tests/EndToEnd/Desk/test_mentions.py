@@ -31,7 +31,9 @@ def test_a_mention_reaches_only_those_who_may_read_until_they_open_the_case(floo
     pictures(sam, "mention-typing")
     sam.page.keyboard.press("Enter")
     expect(sam.page.locator("#composer textarea")).to_have_value("Not kim@eva.example or @evert, but @eva ")
+    sam.page.keyboard.type("Lind.")
     sam.press("Add note")
+    sam.see("but @Eva Lind.")
     sam.see("Not notified, because they can't see this case: Evert Ny")
     expect(sam.page.locator("#log .mention")).to_have_text(["@Eva Lind"])
 

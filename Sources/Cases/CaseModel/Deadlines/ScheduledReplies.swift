@@ -111,7 +111,11 @@ extension CommandContext {
             throw .invalid(field: "scheduled_reply", reason: "there is none: it may have been sent")
         }
         guard !mustWait || record.awaitsSendTime else {
-            throw .invalid(field: "scheduled_reply", reason: "is a draft already")
+            throw .invalid(
+                field: "scheduled_reply",
+                reason:
+                    "is a draft now: read the case, then send its text as a new reply, or discard it"
+            )
         }
     }
 

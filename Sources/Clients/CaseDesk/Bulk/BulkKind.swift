@@ -25,7 +25,7 @@ enum BulkKind: String, CaseIterable {
 
     func label(_ t: Language) -> String {
         switch self {
-        case .reply: t("Reply")
+        case .reply: t("Reply", context: "verb")
         case .resolve: t("Resolve")
         case .take: t("Assign to me")
         case .macro: t("Apply macro")

@@ -52,12 +52,18 @@ struct BulkPage {
 
     private func preview(of text: String) -> HTML {
         let first = bulk.targets.lazy.compactMap { records[$0.id] }.first
-        let filled = SavedReply.with { $0.text = text }
-            .text(customer: first?.requester.name ?? "", agent: session.me.title)
+        let reply = SavedReply.with { $0.text = text }
+        let filled = reply.text(customer: first?.requester.name ?? "", agent: session.me.title)
+        let warning = reply.unknownPlaceholder.map { unknown -> HTML in
+            let words = t(
+                "\(unknown) is not a known placeholder. Customers get it as it is written."
+            )
+            return #"<p class="late" role="alert">\#(Icon.warning.html()) \#(words)</p>"#
+        }
         return """
             <p>\(t("Each case gets this reply in its own thread, with its Cc recipients. This can't be undone."))</p>\
             <figure><figcaption class="soft">\(first.map { t("As \(t.customer(of: $0)) gets it") } ?? t("Preview"))</figcaption>\
-            <blockquote translate="no">\(filled)</blockquote></figure>
+            <blockquote translate="no">\(filled)</blockquote></figure>\(warning)
             """
     }
 

@@ -42,7 +42,9 @@ const options = () => [...document.querySelectorAll("#saved [role=option]:not([h
 
 // Returns a saved reply with the customer's present name. Without a name, the space before it goes too.
 function textOf(option) {
-  const form = option.closest("form"), name = (form.querySelector("#ways").dataset.customer ?? form.elements.name.value).trim();
+  const form = option.closest("form"), given = (form.querySelector("#ways").dataset.customer ?? form.elements.name.value).trim();
+  // Some mail programs give the address as the name.
+  const name = given.includes("@") ? "" : given;
   // Directories write "Berg, Ann".
   const first = name.split(",").at(-1).trim().split(/\s/)[0];
   return option.dataset.text.replace(/( ?)\{(customer|first_name)\}/g, (_, space, kind) => name && space + (kind === "customer" ? name : first));
@@ -206,6 +208,7 @@ addEventListener("keydown", event => {
   const { key, target } = event, hasControl = event.ctrlKey || event.metaKey;
   if (search && steer(event)) event.stopPropagation();
   else if (key === "b" && hasControl && isText(target) && target.form.querySelector("[data-mark]").offsetParent) format(target, "**|**");
+  else if (key === "Enter" && !hasControl && target.matches(".later input")) target.form.querySelector("[value=later]").click();
   // Enter in an address or the subject must not send.
   else if (key === "Enter" && !hasControl && target.matches(".field input")) target.form.elements.text.focus();
   else return;

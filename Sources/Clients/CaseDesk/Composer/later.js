@@ -1,7 +1,7 @@
 // Moves a scheduled reply, with its attachments, from its card into the composer. See `ScheduledCard`.
 import { composer, putBack } from "../Frame/drafts.js";
 import { filesOf, showFiles } from "../Frame/files.js";
-import { opened, show, whileUnderWay } from "../Frame/regions.js";
+import { opened, say, show, whileUnderWay } from "../Frame/regions.js";
 import { collect, isAccepted, refused, untilAnswered } from "../Frame/sending.js";
 
 document.addEventListener("submit", event => {
@@ -33,5 +33,6 @@ async function edit(form, button) {
   chosen.push(...files);
   await putBack(`/cases/${id}/reply`, { values });
   showFiles();
+  if (opened(document).case === id) say(button.dataset.advice);
   composer()?.elements.text.focus();
 }

@@ -46,7 +46,12 @@ struct ScheduledCard: Component {
                     "It waits until the mailbox has been read, in case the customer has written."
                 )
             }
-            return reply.resolves ? t("The case is resolved when it is sent.") : nil
+            let isLate = record.answerDueMs > 0 && reply.sendAtMs > record.answerDueMs
+            let remarks = [
+                isLate ? t("This is after the SLA target for a response.") : nil,
+                reply.resolves ? t("The case is resolved when it is sent.") : nil,
+            ].compactMap(\.self)
+            return remarks.isEmpty ? nil : remarks.joined(separator: " ")
         }
         return switch reply.holdReason {
         case .cancelled: t("It was cancelled.")
@@ -76,6 +81,7 @@ struct ScheduledCard: Component {
         if record.actions.contains("comment") {
             let edit: HTML = """
                 <button class="with-script" name="discard" value="yes" data-command="\(t("Edit the scheduled reply"))" \
+                data-advice="\(t("This reply is no longer scheduled. Send it, or schedule it again."))" \
                 data-edit="\(composerValues(reply, message))">\(t("Edit"))</button>
                 """
             forms.append(form("cancel-scheduled-reply?edit", edit))

@@ -95,6 +95,10 @@ function replace(old, fresh, isOwn) {
     const known = old.querySelector(`[type=checkbox][name="${CSS.escape(box.name)}"]`);
     box.checked = known?.checked ?? (box.checked || isWriting && leavesOut(box));
   }
+  // Preserve the choices in "Send later", whose form is outside the region.
+  for (const field of isOwn ? [] : fresh.querySelectorAll(".later .field [name]")) {
+    field.value = old.querySelector(`.later [name="${field.name}"]`)?.value ?? field.value;
+  }
   const place = old.scrollTop;
   const focused = old.contains(document.activeElement) && document.activeElement;
   for (const { id } of old.querySelectorAll("details[open][id]")) fresh.querySelector(`#${id}`)?.setAttribute("open", "");
@@ -169,6 +173,10 @@ function exchangeComposer(next, kept) {
 
 // Shows a notice beside the composer, or at the top of a page without one. A call without arguments hides the notice.
 export function say(...words) {
+  // The composer's menu would cover the notice, or a field's error.
+  const menu = document.querySelector("#composer .move[open]");
+  if (menu?.contains(document.activeElement)) composer().elements.text.focus();
+  if (menu) menu.open = false;
   let notice = document.querySelector("#notice");
   if (!notice && words.length === 0) return;
   if (!notice) {

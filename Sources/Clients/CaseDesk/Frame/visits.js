@@ -113,7 +113,7 @@ export function arrive(root) {
 
 // Returns the address of the event's link, if it leads to a case or a list that can open here.
 function targetOf(event) {
-  const link = event.target.closest("a[href^='/desk/']");
+  const link = event.target.closest("a[href^='/desk/']:not([target])");
   const isOthers = event.defaultPrevented || event.button || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
   return link && !isOthers && (!link.search || pageOf(link)) && isHere(link) ? addressOf(link.href) : null;
 }

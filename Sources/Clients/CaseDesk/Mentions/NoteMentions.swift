@@ -24,9 +24,17 @@ struct NoteMentions {
             guard
                 let person = [match.name, match.name.lowercased()].first(where: mentioned.contains)
             else { continue }
+            guard match.range.lowerBound >= start else { continue }
             parts.append(MessageBody.blocks(of: String(scalars[start..<match.range.lowerBound])))
             parts.append(#"<mark class="mention" translate="no">@\#(name(person))</mark>"#)
             start = match.range.upperBound
+            // In "@Eva Lind" the mention is "@Eva", and its mark has the surname already.
+            let surname = name(person).unicodeScalars.drop { $0 != " " }
+            let after = scalars[start...].dropFirst(surname.count)
+            if scalars[start...].starts(with: surname), after.first?.properties.isAlphabetic != true
+            {
+                start = after.startIndex
+            }
         }
         parts.append(MessageBody.blocks(of: String(scalars[start...])))
         return "\(parts)"

@@ -68,7 +68,8 @@ struct BulkChoice: ParsableArguments {
     }
 
     /// Returns the action, and whether it writes to customers.
-    func action(_ session: Session) async throws -> (BulkAction, isReply: Bool) {
+    /// Refuses a reply with an unknown placeholder, unless `isSure`.
+    func action(_ session: Session, isSure: Bool) async throws -> (BulkAction, isReply: Bool) {
         if let note { return (.note(try Texts.read(note)), false) }
         if let assign { return (assign == "me" ? .assignToMe : .assign(to: assign), false) }
         if let close { return (.close(notes: try Texts.read(close)), false) }
@@ -90,6 +91,13 @@ struct BulkChoice: ParsableArguments {
                 )
             }
             macro = found
+        }
+        if !isSure, let unknown = macro.unknownPlaceholder {
+            throw Failure(
+                .badInput,
+                "\(unknown) is not a known placeholder",
+                hints: ["use {customer}, {first_name} or {agent}, or add --yes to send it as it is"]
+            )
         }
         var steps = macro.steps
         steps.addTags += addTag

@@ -20,7 +20,7 @@ struct BulkCommand: AsyncParsableCommand {
             EXAMPLES
               casectl case bulk ID OTHER_ID --add-tag outage --priority high
               casectl case bulk ID OTHER_ID --assign eva
-              casectl case list --tag outage --all -o json > outage.json
+              casectl case list --tag outage --status open --all -o json > outage.json
               casectl case bulk - --saved-reply Fixed --resolve --key fix < outage.json
             """
     )
@@ -33,7 +33,7 @@ struct BulkCommand: AsyncParsableCommand {
 
     @OptionGroup(title: "Action") var choice: BulkChoice
 
-    @Flag(help: "Do not ask before replying to several cases.")
+    @Flag(help: "Do not ask before replying to several cases, and allow unknown placeholders.")
     var yes = false
 
     @OptionGroup var keyOption: KeyOption
@@ -50,7 +50,7 @@ struct BulkCommand: AsyncParsableCommand {
         try await Session.run(global, waitsForNodes: true) { session in
             let words = try cases == ["-"] ? Self.standardInput() : cases
             let targets = try words.map(BulkTarget.init(line:))
-            let (action, isReply) = try await choice.action(session)
+            let (action, isReply) = try await choice.action(session, isSure: yes)
             let total = Set(targets.map(\.id)).count
             if isReply, total > 1, !yes {
                 try Terminal.confirm("Send this reply to the customers of \(total) cases?")

@@ -67,10 +67,10 @@ struct CommentVerb: CaseVerb {
     }
 }
 
-struct ScheduleReplyVerb: CaseVerb {
+struct ScheduleReplyVerb: AsyncParsableCommand {
     @Option(
         help: .init(
-            "The time to send it, at most 90 days from now. Write '2030-01-31 08:00', or a duration such as 2h.",
+            "The time to send it, at most 90 days from now. Write 'YYYY-MM-DD 08:00', or a duration such as 2h.",
             valueName: "time"
         )
     )
@@ -83,7 +83,6 @@ struct ScheduleReplyVerb: CaseVerb {
     var keepOpen = false
 
     @OptionGroup var attached: FileOptions
-    var files: [String] { attached.paths }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -92,10 +91,18 @@ struct ScheduleReplyVerb: CaseVerb {
         if resolve, keepOpen { throw ValidationError("Give --resolve or --keep-open, not both.") }
     }
 
-    func action() throws -> CaseOperation {
-        let time = Date(timeIntervalSince1970: Double(try Times.future(at)) / 1_000)
-        return .scheduleReply(try text.read(), at: time, resolves: resolve, keepOpen: keepOpen)
-            .inCopy(copies)
+    func run() async throws {
+        var sendAtMs: Int64 = 0
+        try await target.perform { session in
+            sendAtMs = try Times.future(at)
+            let time = Date(timeIntervalSince1970: Double(sendAtMs) / 1_000)
+            return
+                try await CaseOperation
+                .scheduleReply(text.read(), at: time, resolves: resolve, keepOpen: keepOpen)
+                .inCopy(copies)
+                .attaching(session.upload(attached.paths, for: target.caseID, session.call))
+        }
+        Terminal.note("scheduled for \(Times.text(sendAtMs))")
     }
 }
 

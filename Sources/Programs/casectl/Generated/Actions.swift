@@ -66,7 +66,7 @@ extension ScheduleReplyVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "send-later",
         abstract: "Reply to the customer at a later time.",
-        discussion: "You become the owner as with a reply now. The customer sees nothing until then. The reply becomes a draft if the customer writes first, or if the case gets another owner or reply, or ends. A case has one scheduled reply at a time. Needs cluster version 5.\n\nEXAMPLES\n  casectl case send-later ID \"Your parcel has left\" --at 2h\n  casectl case send-later ID \"It works again\" --at \"2030-03-01 08:00\" --resolve"
+        discussion: "You become the owner as with a reply now. The customer sees nothing until then. The reply becomes a draft if the customer writes first, or if the case gets another owner or reply, or ends. A case has one scheduled reply at a time. Needs cluster version 5.\n\nEXAMPLES\n  casectl case send-later ID \"Your parcel has left\" --at 2h\n  casectl case send-later ID \"It works again\" --at 3d --resolve"
     )
     static let textHelp = "The reply."
     static let isTextRequired = true
