@@ -1,0 +1,285 @@
+"""Counts the statistics again from `casectl export`, by the rules in Deploy/Guide/reports.md and by nothing else.
+
+The count is a second opinion. If it differs from the cluster's, read the guide before you read the cluster's code.
+"""
+import collections
+import datetime
+import itertools
+
+# A queue's SLA targets in milliseconds, and its business hours from Monday to Friday. Without hours it is always open.
+Targets = collections.namedtuple("Targets", "first_answer next_answer solution opens closes", defaults=(None,) * 5)
+# Numbers that a case adds at one time and place.
+Fact = collections.namedtuple("Fact", "at queue team agent channel tags numbers")
+
+PEOPLE = {"agent", "supervisor"}
+BACKLOG = {"new": "waiting", "escalated": "waiting", "assigned": "open", "open": "open", "parked": "pending", "pending": "pending"}
+LIVE = set(BACKLOG)
+WORKED_ON = LIVE - {"parked", "pending"}
+SUMS = ("created", "resolved", "solved_at_once", "resolved_by_ai", "reopened", "closed", "surveys", "ratings", "satisfied", "thanks", "promised", "in_time")
+PERCENTILE_ERROR = 0.032
+
+
+def instant(text):
+    return round(datetime.datetime.fromisoformat(text).timestamp() * 1_000)
+
+
+def detail(entry, name):
+    return next((pair["value"] for pair in entry["interaction"] if pair["name"] == name), None)
+
+
+def open_ms(targets, zone, start, end):
+    """The business time between two instants."""
+    if targets.opens is None:
+        return end - start
+    first, last = (datetime.datetime.fromtimestamp(at / 1_000, zone).date() for at in (start, end))
+    days = (first + datetime.timedelta(number) for number in range((last - first).days + 1))
+    spans = ([datetime.datetime.combine(day, datetime.time(hour), zone).timestamp() * 1_000 for hour in (targets.opens, targets.closes)]
+             for day in days if day.weekday() < 5)
+    return sum(max(0, min(end, closes) - max(start, opens)) for opens, closes in spans)
+
+
+class Life:
+    """One case, step by step."""
+
+    def __init__(self, case, entries, centre):
+        self.case, self.centre, self.created = case, centre, instant(case["created_at"])
+        self.queue = next((entry["from"] for entry in entries if entry["field"] == "queue"), case["queue"])
+        self.team = centre.teams[self.queue]
+        self.status, self.owner, self.robots = None, "", {entry["actor"] for entry in entries if entry["role"] == "ai-agent"}
+        # A case counts at most once in each number, so a later fact replaces an earlier one of its name.
+        self.facts, self.moves, self.last_live = {}, [], None
+        self.answers, self.transfers, self.workers, self.calls, self.answered_calls = 0, 0, set(), set(), set()
+        self.conversed = self.needed_more = self.may_be_thanks = self.only_thanks = self.was_resolved = self.is_merged = False
+        self.waits_since, self.worked_since, self.worked = None, None, 0
+
+    def fact(self, agent, **numbers):
+        return Fact(self.at, self.queue, self.team, agent, self.case["channel"], self.case["tags"], numbers)
+
+    def step(self, entries):
+        self.at, self.actor, self.role = instant(entries[0]["at"]), entries[0]["actor"], entries[0]["role"]
+        self.before, self.former_owner, self.action = self.status, self.owner, None
+        in_time = self.deadlines()
+        if self.status in LIVE:
+            self.moves.append(self.fact(self.owner, **{BACKLOG[self.status]: -1}))
+        self.status = self.status or "new"
+        for entry in entries:
+            if entry["field"] == "status":
+                self.status, self.action = entry["to"], entry["action"]
+            elif entry["field"] == "owner":
+                self.owner = entry["to"] or ""
+            elif entry["field"] == "queue":
+                self.queue, self.team = entry["to"], self.centre.teams[entry["to"]]
+            elif entry["field"] == "team":
+                self.team = entry["to"]
+        if self.status in LIVE:
+            self.moves.append(self.fact(self.owner, **{BACKLOG[self.status]: 1}))
+        if self.status in LIVE or self.before in LIVE:
+            self.last_live = self.fact(self.owner, **{BACKLOG[self.status if self.status in LIVE else self.before]: 1})
+        fields = {entry["field"]: entry for entry in entries}
+        if self.before is None:
+            self.begin(entries)
+        target = "next_answer" if self.answers else "first_answer"
+        author = self.listen(entries)
+        if author is not None:
+            self.facts.setdefault("first answer", self.fact(author, first_answer=self.at - self.created))
+            self.judge(target, author, in_time["answer"])
+        self.follow(fields, author is not None)
+        self.end(fields, in_time["solution"])
+        for entry in entries:
+            if entry["field"] == "service-level" and entry["to"] == "late":
+                self.judge(target if entry["from"] == "answer" else "solution", self.owner, False)
+        self.run_clocks(entries, author is not None)
+
+    def begin(self, entries):
+        self.facts["creation"] = self.fact("", created=1)
+        is_owned = self.role in PEOPLE and any(entry["action"] == "create-as-owner" for entry in entries)
+        self.conversed = is_owned or self.case["channel"] == "call" and not any(entry.get("call") for entry in entries)
+
+    def listen(self, entries):
+        """Notes the step's questions and answers. Returns the author of its answer, if it has one."""
+        author, is_chat = None, self.case["channel"] == "chat"
+        for entry in entries:
+            channel = detail(entry, "channel")
+            if call := entry.get("call"):
+                if not call["is_outbound"] and call["id"] not in self.calls:
+                    self.needed_more |= bool(self.calls) and not self.answers
+                    self.calls.add(call["id"])
+                if call["answered_at"] and call["id"] not in self.answered_calls:
+                    self.answered_calls.add(call["id"])
+                    self.needed_more |= self.answers > 0
+                    author = call["agent"] or ""
+            elif entry["kind"] == "comment" and self.role in PEOPLE:
+                self.needed_more |= self.answers > 0 and not is_chat
+                author = self.actor
+            elif entry["kind"] == "comment" and self.role == "requester" and self.action not in ("accept-solution", "reject-solution"):
+                self.needed_more |= channel == "email" if is_chat else not self.answers
+            elif entry["kind"] == "interaction" and self.role in PEOPLE and channel in ("call", "chat"):
+                self.conversed = True
+        self.answers += author is not None
+        return author
+
+    def follow(self, fields, is_answer):
+        """Notes whatever speaks against a first-contact resolution, and withdraws a resolution."""
+        self.transfers += {"transfer-to-queue": 1, "transfer-to-agent": 1, "take-back": -1}.get(self.action, 0)
+        is_taken = self.before in ("new", "escalated", "assigned") and self.action in ("comment", "propose-solution")
+        if (self.status == "open" != self.before or is_taken) and self.owner and self.owner not in self.robots:
+            self.workers.add(self.owner)
+        self.needed_more |= (
+            "reopened" in fields or self.action == "request-info" and self.role in PEOPLE
+            or self.action == "no-answer" and self.before == "pending" and self.answers > 0
+            or self.action == "close" and (self.before == "pending" or self.role == "requester"))
+        if "reopened" in fields:
+            self.facts["reopening"] = self.fact(self.former_owner, reopened=1)
+        is_revived = self.status in LIVE and self.before not in LIVE
+        self.only_thanks &= not is_revived
+        if is_revived:
+            self.may_be_thanks = self.before == "resolved" and self.action in ("comment", "receive-merge")
+        if "reopened" in fields or is_revived and not self.may_be_thanks or self.may_be_thanks and is_answer:
+            self.may_be_thanks = False
+            self.facts.pop("resolution", None)
+            if "solution" in self.facts and self.facts["solution"].numbers["in_time"]:
+                del self.facts["solution"]
+
+    def end(self, fields, in_time):
+        had_contact = self.answers > 0 or self.conversed
+        self.is_merged = {"merge": True, "undo-merge": False}.get(self.action, self.is_merged)
+        if self.action == "thanks":
+            self.facts.setdefault("thanks", self.fact(self.actor, thanks=1))
+            self.only_thanks = self.has_link("follow-up-of") and not self.answers and not self.was_resolved
+        if self.before in LIVE and self.action == "accept-solution":
+            self.facts["ai"] = self.fact(self.former_owner, resolved_by_ai=1)
+        elif (self.before in LIVE and "resolution" not in self.facts and self.action != "merge"
+              and (self.status == "resolved" or self.status == "closed" and had_contact)):
+            at_once = had_contact and not self.needed_more and not self.transfers and len(self.workers) < 2
+            self.facts["resolution"] = self.fact(self.owner, resolved=1, solution=self.at - self.created, solved_at_once=int(at_once))
+            self.was_resolved |= not self.only_thanks
+            self.judge("solution", self.owner, in_time)
+        if self.status not in LIVE:
+            self.may_be_thanks = False
+        if self.status == "closed" != self.before and self.action not in ("merge", "restore"):
+            self.facts["closing"] = self.fact(self.owner, closed=1)
+        if "rating" in fields:
+            rating = int(fields["rating"]["to"])
+            self.facts["rating"] = self.fact(self.owner, surveys=1, ratings=rating, satisfied=int(rating >= 4))
+
+    def has_link(self, kind):
+        return any(link["kind"] == kind for link in self.case["links"])
+
+    def judge(self, target, agent, in_time):
+        """A miss replaces a success, and stays. `in_time` is None if no deadline ran."""
+        if in_time is not None and (target not in self.facts or self.facts[target].numbers["in_time"] and not in_time):
+            self.facts[target] = self.fact(agent, promised=1, in_time=int(in_time))
+
+    def business_ms(self, since):
+        return open_ms(self.centre.targets[self.queue], self.centre.zone, since, self.at)
+
+    def deadlines(self):
+        """Tells for the answer and the solution whether the step comes by the deadline; None if none runs."""
+        targets = self.centre.targets[self.queue]
+        answer = targets.next_answer if self.answers else targets.first_answer
+        worked = self.worked + (self.business_ms(self.worked_since) if self.worked_since else 0)
+        return {"answer": self.business_ms(self.waits_since) <= answer if answer and self.waits_since else None,
+                "solution": worked <= targets.solution if targets.solution else None}
+
+    def run_clocks(self, entries, is_answer):
+        comments = [entry for entry in entries if entry["kind"] == "comment"]
+        has_asked = (self.before is None or self.role == "requester" and (comments or self.action == "reject-solution")
+                     or any(entry["field"] == "third-party" and (self.action or detail(entry, "answers-our-mail") != "no") for entry in comments))
+        if is_answer or comments and self.role == "ai-agent" or self.status in ("pending", "resolved", "closed") and self.action != "merge":
+            self.waits_since = None
+        elif has_asked:
+            self.waits_since = self.waits_since or self.at
+        for entry in entries:
+            if entry["field"] == "merged-from" and entry["to"] and (since := self.centre.cases[entry["to"]].waits_since):
+                self.waits_since = min(since, self.waits_since or since)
+        if self.status in WORKED_ON:
+            self.worked_since = self.worked_since or self.at
+        elif self.worked_since:
+            self.worked, self.worked_since = self.worked + self.business_ms(self.worked_since), None
+
+    def counts(self):
+        return not (self.case["is_sample"] or self.case["spam"] or self.is_merged)
+
+    def counted(self):
+        """The facts that count, without the backlog."""
+        return [fact for name, fact in self.facts.items() if self.counts() and (name == "thanks" or not self.only_thanks)]
+
+    def backlog_under_tags(self):
+        if not self.counts() or self.only_thanks or not self.last_live:
+            return []
+        left = [] if self.status in LIVE else [self.last_live._replace(numbers=dict.fromkeys(self.last_live.numbers, -1))]
+        return [self.last_live._replace(at=self.created), *left]
+
+
+def percentile(values, percent):
+    """The smallest value that this share of the values does not exceed."""
+    return sorted(values)[-(-len(values) * percent // 100) - 1] if values else 0
+
+
+class Recount:
+    """The statistics of an export. `targets` and `teams` are by queue, because an export does not have the queues."""
+
+    def __init__(self, export, zone, targets, teams):
+        self.zone, self.targets, self.teams = zone, targets, teams
+        entries = collections.defaultdict(list)
+        for line in export:
+            if "case_id" in line:
+                entries[line["case_id"]].append(line)
+        self.cases = {line["id"]: Life(line, entries[line["id"]], self) for line in export if "case_id" not in line}
+        self.lives = list(self.cases.values())
+        steps = [list(step) for history in entries.values() for _, step in itertools.groupby(history, lambda entry: entry["version"])]
+        # The steps of all cases go by time, because a merge passes a customer's wait from one case to another.
+        for step in sorted(steps, key=lambda step: instant(step[0]["at"])):
+            self.cases[step[0]["case_id"]].step(step)
+        self.facts = [fact for life in self.lives for fact in life.counted()]
+        self.moves = [fact for life in self.lives if not life.case["is_sample"] for fact in life.moves]
+        self.moves_under_tags = [fact for life in self.lives for fact in life.backlog_under_tags()]
+
+    def midnight(self, day, days_later=0):
+        day = datetime.date.fromisoformat(day) + datetime.timedelta(days_later)
+        return round(datetime.datetime.combine(day, datetime.time(), self.zone).timestamp() * 1_000)
+
+    def rows(self, start, end, by=(), **filters):
+        """The numbers from one instant until before another, for each combination of the dimensions `by`."""
+        found = collections.defaultdict(lambda: collections.defaultdict(list))
+        moves = self.moves_under_tags if "tag" in (*by, *filters) else self.moves
+        for fact in [fact for fact in self.facts if start <= fact.at < end] + [fact for fact in moves if fact.at < end]:
+            for tag in fact.tags if "tag" in (*by, *filters) else [None]:
+                place = fact._asdict() | {"tag": tag}
+                if all(place[name] == value for name, value in filters.items()):
+                    for name, value in fact.numbers.items():
+                        found[tuple(place[name] for name in by)][name].append(value)
+        return {key: summary(values) for key, values in found.items()}
+
+    def busiest_hours(self, start, end):
+        """The new cases by weekday (0 is Monday) and hour."""
+        times = [datetime.datetime.fromtimestamp(fact.at / 1_000, self.zone) for fact in self.facts if "created" in fact.numbers and start <= fact.at < end]
+        return collections.Counter((time.weekday(), time.hour) for time in times)
+
+
+def summary(values):
+    """A row with the keys of `casectl stats -o json`."""
+    row = {name: sum(values[name]) for name in (*SUMS, "waiting", "open", "pending")} | {"first_answers": len(values["first_answer"])}
+    for name in ("first_answer", "solution"):
+        row[f"{name}_average_ms"] = sum(values[name]) // max(1, len(values[name]))
+        row[f"{name}_median_ms"], row[f"{name}_p90_ms"] = percentile(values[name], 50), percentile(values[name], 90)
+    return row
+
+
+def differences(where, counted, said):
+    """Compares the rows of `Recount.rows` with casectl's under the same keys. A missing row is one of zeros."""
+    nothing = summary(collections.defaultdict(list))
+    for key in sorted(counted.keys() | said.keys()):
+        for name, mine in counted.get(key, nothing).items():
+            theirs = said.get(key, nothing)[name]
+            if abs(mine - theirs) > (mine * PERCENTILE_ERROR if name.endswith(("median_ms", "p90_ms")) else 0):
+                yield f"{where} {key} {name}: {mine} by the export, {theirs} by the statistics"
+
+
+def differences_by_day(count, rows):
+    """Compares the rows of `casectl stats --by day --by queue --by agent --by channel`."""
+    by = ("queue", "agent", "channel")
+    days = {row["day"] for row in rows} | {str(datetime.datetime.fromtimestamp(fact.at / 1_000, count.zone).date()) for fact in count.facts}
+    for day in sorted(days):
+        said = {tuple(row[name] for name in by): row for row in rows if row["day"] == day}
+        yield from differences(day, count.rows(count.midnight(day), count.midnight(day, 1), by), said)
