@@ -198,7 +198,7 @@ class Life:
             self.worked, self.worked_since = self.worked + self.business_ms(self.worked_since), None
 
     def counts(self):
-        return not (self.case["is_sample"] or self.case["spam"] or self.is_merged)
+        return not (self.case["is_sample"] or self.case["spam"] and not self.answers or self.is_merged)
 
     def counted(self):
         """The facts that count, without the backlog."""
