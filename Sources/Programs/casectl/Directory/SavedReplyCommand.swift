@@ -12,7 +12,7 @@ struct SavedReplyCommand: AsyncParsableCommand {
 
             EXAMPLES
               casectl saved-reply set Restart "Hello {customer}! Please restart it."
-              casectl saved-reply set Refunded "It is on its way." --add-tag refund --status resolved
+              casectl saved-reply set Refunded "Paid." --add-tag refund --status resolved
               casectl saved-reply set "To billing" --priority high --queue billing
               casectl case macro ID Refunded
             """,

@@ -16,7 +16,7 @@ struct StatsCommand: SessionCommand {
               casectl stats
               casectl stats --period last-week --by queue
               casectl stats --period last-30-days --busiest-hours
-              casectl stats --from 2026-03-01 --to 2026-03-31 --queue billing --total -o json
+              casectl stats --from 2026-03-01 --to 2026-03-31 --queue billing -o json
               casectl stats --days 30 --by day --by agent
               casectl stats --days 365 --csv > year.csv
             """
