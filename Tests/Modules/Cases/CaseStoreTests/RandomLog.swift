@@ -166,7 +166,9 @@ struct RandomLog {
     }
 
     private mutating func drawAction() -> CaseCommand {
-        let action = drawCaseAction()
+        var action = drawCaseAction()
+        // A node proposes no action that its cluster's version lacks.
+        while action.versionNeeded > naive.version { action = drawCaseAction() }
         guard !naive.cases.isEmpty else { return command(People.kim, newCase()) }
         let record = pick(naive.cases)
         var actor = pick([
