@@ -41,7 +41,7 @@ import Testing
         )
         try apply(log, to: fixture, seed: seed)
         // Erased cases still count, but no longer say how.
-        let cases = log.naive.cases.filter { $0.spam == nil }
+        let cases = log.naive.cases.filter { $0.spam == nil || $0.answers > 0 }
         let erased = UInt64(cases.count(where: \.isErased))
         let sum = try total(fixture)
         func expect(_ found: UInt64, _ name: String, _ condition: (CaseRecord) -> Bool) {
