@@ -86,7 +86,9 @@ def read(month):
     return month.ctl("stats", *DAILY) == before and (before, *outputs)
 
 
-@pytest.mark.parametrize("cases", [pytest.param(100, marks=pytest.mark.long), pytest.param(2_000, marks=[pytest.mark.release, pytest.mark.timeout(3_600)])])
+@pytest.mark.release
+@pytest.mark.timeout(3_600)
+@pytest.mark.parametrize("cases", [100, 2_000])
 def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, protocol, cases):
     cluster.call_seconds = 300
     month = Month(cluster, relay, protocol)

@@ -6,10 +6,9 @@ import pytest
 from cluster import BIN, Cluster, until
 
 
-@pytest.mark.parametrize("cases, shards, repeats", [
-    pytest.param(100, 1, 1, marks=pytest.mark.long),
-    pytest.param(1_000_000, 16, 9, marks=[pytest.mark.release, pytest.mark.timeout(1_800)]),
-])
+@pytest.mark.release
+@pytest.mark.timeout(1_800)
+@pytest.mark.parametrize("cases, shards, repeats", [(100, 1, 1), (1_000_000, 16, 9)])
 def test_reports_on_a_year_add_up(cases, shards, repeats):
     with Cluster() as cluster:
         cluster.protection = lambda _: ["--plaintext"]
