@@ -26,6 +26,8 @@ struct Chart: Component {
     let id: String
     let title: String
     var note = ""
+    /// Follows the note, on a page that names its time zone nowhere else.
+    var zoneNote = HTML.nothing
     /// The heading of the labels' column in the table.
     let labelsTitle: String
     /// One for each position: a short text for the axis, and a whole one for the table.
@@ -51,7 +53,7 @@ struct Chart: Component {
         return """
             <section class="chart\(hasLines ? " lines" : "")" id="\(id)"><header><h2>\(title)</h2>\
             \(series.count > 1 ? #"<ul class="legend">\#(legend)</ul>"# : HTML.nothing)</header>\
-            <p class="soft">\(note)</p><div class="plot">\(isEmpty ? empty : drawing)</div>\
+            <p class="soft">\(note)\(zoneNote)</p><div class="plot">\(isEmpty ? empty : drawing)</div>\
             \(Self.footer(t, id: id, table, csv: csv))</section>
             """
     }

@@ -128,8 +128,8 @@ struct DashboardPage {
                 title: t("Today by the hour"),
                 csv: csv
             )
-            let zone = $0.zone.isEmpty ? "UTC" : $0.zone
-            chart.note += " · " + t("Time zone: \(zone)")
+            let zone: HTML = #"<span translate="no">\#($0.zone.isEmpty ? "UTC" : $0.zone)</span>"#
+            chart.zoneNote = " · \(t.markup("Time zone: \(zone)"))"
             return chart.html
         }
     }
