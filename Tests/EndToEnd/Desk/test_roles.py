@@ -100,7 +100,7 @@ def test_a_reviewer_reviews_and_a_customer_withdraws(office, pictures):
     office.case("take", case)
     office.case("propose-solution", case, "--note", "fuse", "--message", "Change the fuse.")
     rita = office.screen("rita")
-    rita.page.get_by_role("link", name="Resolved").click()
+    rita.page.get_by_role("link", name="Resolved", exact=True).click()
     rita.page.locator(f"#cases a[href$='{case}']").click()
     rita.page.locator("#moves summary").click()
     rita.page.get_by_label("Remarks").fill("A little curt.")
@@ -129,7 +129,9 @@ def test_no_role_is_shown_a_forbidden_button(office):
     address = office.node.address
     for name in ("rita", "bot", "admin"):
         page, pressed = office.screen(name).page, 0
-        links = set(page.eval_on_selector_all("a[href^='/']", "all => all.map(a => a.getAttribute('href'))"))
+        links, files = (set(page.eval_on_selector_all(f"a[href^='/']{kind}", "all => all.map(a => a.getAttribute('href'))"))
+                        for kind in (":not([download])", "[download]"))
+        assert all(page.request.get(address + link).ok for link in files), f"{name}: {files}"
         case = office.mail("Ben <ben@kund.example>", office.mail())
         for link in sorted(link for link in links if link.count("/") < 3) + [f"/desk/waiting/{case}"]:
             assert page.goto(address + link).ok, f"{name}: {link}"
