@@ -70,6 +70,9 @@ def company(node, relay):
              "--service-level", "first-answer 30m", "--service-level", "solution 8h")
     node.ctl("queue", "add", "billing", "--team", "default", "--display-name", "Счета")
     node.ctl("widget", "add", "shop", "--greeting", "Привет!")
+    # The ready-made trigger's name is data, like every other name here.
+    node.ctl("trigger", "remove", "Spam filter")
+    node.ctl("trigger", "add", "Спам", "--header", "X-Spam-Flag: YES", "--trash")
     node.ctl("field", "add", "plan", "--display-name", "Тариф", "--choice", "Дом", "--choice", "Офис")
     node.ctl("article", "add", "lamp", "--title", "Нет связи", "--text", "Замените предохранитель.", "--written-in", "ru")
     node.ctl("article", "change", "lamp", "--public", "--automatic", "--question", "Ничего не работает")
