@@ -79,6 +79,8 @@ def test_one_of_two_simultaneous_replies_is_held_back(floor, browser):
     for number, screen in enumerate(screens):
         screen.page.goto(f"{floor.node.address}/desk/waiting/{case}")
         screen.write(f"I am {number}.")
+    # Both are ready first, or the first reply's time for undo could end while the second page loads.
+    for screen in screens:
         screen.press("Send and keep open")
         screen.page.locator("#undo").wait_for()
     for screen in screens:
