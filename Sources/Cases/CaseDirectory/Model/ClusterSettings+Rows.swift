@@ -1,0 +1,397 @@
+import CaseAPI
+import CaseModel
+import Primitives
+
+extension ClusterSettings {
+    /// Each setting's name, documentation and parser. The stored settings have this order.
+    static let rows: [Row] = [
+        row(
+            "reopen-window",
+            "a duration from 1s to 365d",
+            "7d",
+            "How long a case resolved from now on waits for the customer before it closes.",
+            { $0.reopenWindow.description },
+            { assign(span($1, in: reopenBounds), to: &$0.reopenWindow) }
+        ),
+        row(
+            "night",
+            "a time of day, as 02:00, or a period, as every 5s (1s to 7d)",
+            "02:00",
+            "When the nightly run archives what was closed before.",
+            { $0.night.description },
+            { assign(NightSchedule($1), to: &$0.night) }
+        ),
+        row(
+            "zone",
+            "a name of the zone database, as Europe/Stockholm",
+            "Etc/UTC",
+            "The time zone of the night's time of day.",
+            { $0.zone },
+            { assign(zoneName($1), to: &$0.zone) }
+        ),
+        row(
+            "key-retention",
+            "a duration from 24h to 90d",
+            "1d",
+            "How long a command sent again under its idempotency key gets its first answer.",
+            { $0.keyRetention.description },
+            { assign(span($1, in: keyBounds), to: &$0.keyRetention) }
+        ),
+        row(
+            "feed-retention",
+            "a duration from 1s to 90d",
+            "7d",
+            "How far back a consumer of the feed may resume.",
+            { $0.feedRetention.description },
+            { assign(span($1, in: feedBounds), to: &$0.feedRetention) }
+        ),
+        row(
+            "default-queue",
+            "the id of a queue that exists",
+            "default",
+            "Where a contact goes that no queue's addresses, numbers or widgets claim.",
+            { $0.defaultQueue.rawValue },
+            { assign(queueID($1), to: &$0.defaultQueue) }
+        ),
+        row(
+            "country-code",
+            "one to three digits, as 46, or nothing",
+            "",
+            "The country that a number without + belongs to, in chats and calls taken in.",
+            { $0.countryCode },
+            { assign(countryCode($1), to: &$0.countryCode) }
+        ),
+        row(
+            "staff-rate",
+            "a number from 1 to 1000000",
+            "2000",
+            "Calls a second that each of the staff, and each channel, may make on a node; ten seconds' at once.",
+            { String($0.staffRate) },
+            { assign(rate($1), to: &$0.staffRate) }
+        ),
+        row(
+            "requester-rate",
+            "a number from 1 to 1000000",
+            "50",
+            "Calls a second that each requester may make on a node; ten seconds' at once.",
+            { String($0.requesterRate) },
+            { assign(rate($1), to: &$0.requesterRate) }
+        ),
+        row(
+            "trusted-proxies",
+            "addresses or networks, as 10.0.0.0/8, with spaces between them, or nothing",
+            "",
+            "The load balancers that name a visitor's address, in X-Forwarded-For or with the PROXY protocol.",
+            since: 5,
+            { $0.trustedProxies.joined(separator: " ") },
+            { assign(words($1) { AddressRange($0) != nil }, to: &$0.trustedProxies) }
+        ),
+        row(
+            "visitor-cases",
+            "a number from 1 to 1000000",
+            "10",
+            "New cases by chat or web form that one network address may begin on a node in 10 minutes.",
+            since: 5,
+            { String($0.visitorCases) },
+            { assign(rate($1), to: &$0.visitorCases) }
+        ),
+        row(
+            "widget-cases",
+            "a number from 1 to 1000000",
+            "300",
+            "New cases that one widget takes on a node in an hour; signed-in visitors don't count.",
+            since: 5,
+            { String($0.widgetCases) },
+            { assign(rate($1), to: &$0.widgetCases) }
+        ),
+        row(
+            "visitor-lines",
+            "a number from 1 to 1000000",
+            "30",
+            "Messages that a visitor may send in one chat on a node in a minute.",
+            since: 5,
+            { String($0.visitorLines) },
+            { assign(rate($1), to: &$0.visitorLines) }
+        ),
+        row(
+            "visitor-line-bytes",
+            "a number from 100 to 65536",
+            "4096",
+            "The size of a visitor's message in a chat, in bytes, at most.",
+            since: 5,
+            { String($0.visitorLineBytes) },
+            {
+                assign(
+                    Int64($1).flatMap { lineBounds.contains($0) ? $0 : nil },
+                    to: &$0.visitorLineBytes
+                )
+            }
+        ),
+        row(
+            "mail-relay",
+            "a directory's absolute path, \(relayURLForm)",
+            "",
+            "The mail server that sends email to customers (see casenode --mail-secret-file), or a directory that gets it as .eml files; empty: none is sent.",
+            { $0.mailRelay },
+            { assign(relayURL($1) ?? directory($1), to: &$0.mailRelay) }
+        ),
+        row(
+            "desk-address",
+            "https://HOST or http://HOST, or nothing",
+            "",
+            "Where customers reach the desk: mails to them end with a link to their case; empty: without one.",
+            { $0.deskAddress },
+            { assign(site($1), to: &$0.deskAddress) }
+        ),
+        row(
+            "centre-name",
+            "a name of at most 256 bytes, or nothing",
+            "",
+            "The company name, in emails and on the customers' pages.",
+            { $0.centreName },
+            { assign($1.utf8.count <= 256 ? $1 : nil, to: &$0.centreName) }
+        ),
+        row(
+            "sender-name",
+            "one line of at most 256 bytes, or nothing",
+            "",
+            "The sender of a person's reply; may hold {agent}, {company} and {queue}. Empty: as in Eva at Tallvik Fibre.",
+            since: 5,
+            { $0.senderName },
+            { assign(line($1), to: &$0.senderName) }
+        ),
+        row(
+            "signature",
+            "a text of at most \(SystemLimits.signatureBytesMax) bytes, or nothing",
+            "",
+            "The signature below replies by email, unless the queue has its own; may hold {agent}, {company} and {queue}.",
+            since: 5,
+            { $0.signature },
+            {
+                assign(
+                    $1.utf8.count <= SystemLimits.signatureBytesMax ? $1 : nil,
+                    to: &$0.signature
+                )
+            }
+        ),
+        row(
+            "language",
+            "a language's code, as sv",
+            "en",
+            "The language of emails to customers whose own language is not known.",
+            since: 5,
+            { $0.language },
+            { assign(languageCode($1), to: &$0.language) }
+        ),
+        row(
+            "satisfaction-question",
+            "on or off",
+            "on",
+            "A solution's email asks whether it solved the problem, and the customer's page asks for a satisfaction rating.",
+            since: 5,
+            { $0.asksSatisfaction ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.asksSatisfaction) }
+        ),
+        row(
+            "mask-card-numbers",
+            "on or off",
+            "on",
+            "Payment card numbers in new messages are masked to their last four digits before they are stored. Attachments are not masked.",
+            since: 5,
+            { $0.masksCardNumbers ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.masksCardNumbers) }
+        ),
+        row(
+            "setup-checklist",
+            "on or off",
+            "on",
+            "The desk offers admins the setup checklist until all its steps are done.",
+            since: 5,
+            { $0.showsChecklist ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.showsChecklist) }
+        ),
+        row(
+            "chat-email-delay",
+            "a duration from 1s to 1h",
+            "2m",
+            "How long after the last reply in a chat the replies that the visitor has not seen leave as one email.",
+            since: 5,
+            { $0.chatEmailDelay.description },
+            { assign(span($1, in: chatDelayBounds), to: &$0.chatEmailDelay) }
+        ),
+        row(
+            "ai-chat-wait",
+            "a duration from 1s to 1m",
+            "3s",
+            "How long a chat's visitor waits for the built-in AI agent before the chat goes to people.",
+            since: 5,
+            { $0.aiChatWait.description },
+            { assign(span($1, in: aiWaitBounds), to: &$0.aiChatWait) }
+        ),
+        row(
+            "ai-threshold",
+            Threshold.form,
+            "0.20",
+            "The AI agent answers by itself if the best article's score leads the second by this much.",
+            since: 5,
+            { $0.piecesThreshold.description },
+            { assign(Threshold($1), to: &$0.piecesThreshold) }
+        ),
+        row(
+            "ai-threshold-mixed",
+            Threshold.form,
+            "0.20",
+            "As ai-threshold, for the scores that are mixed with those of the model at embedding-url.",
+            since: 5,
+            { $0.mixedThreshold.description },
+            { assign(Threshold($1), to: &$0.mixedThreshold) }
+        ),
+        row(
+            "embedding-url",
+            ModelEndpoint.urlForm,
+            "",
+            "A server with OpenAI's embeddings API, for better suggestions. It gets articles and customers' questions. A change removes embedding-key.",
+            since: 5,
+            { $0.embeddings.url },
+            { $0.embeddings.setURL($1) }
+        ),
+        row(
+            "embedding-model",
+            "one line of at most 256 bytes, or nothing",
+            "",
+            "The model's name at embedding-url. A server with one model needs none.",
+            since: 5,
+            { $0.embeddings.model },
+            { assign(line($1), to: &$0.embeddings.model) }
+        ),
+        row(
+            "embedding-key",
+            ModelEndpoint.keyForm(after: "embedding-url"),
+            "",
+            "The API key for embedding-url. It is stored encrypted, and never shown.",
+            since: 5,
+            { $0.embeddings.sealedKeyText },
+            { $0.embeddings.setSealedKey($1) }
+        ),
+        row(
+            "model-url",
+            ModelEndpoint.urlForm,
+            "",
+            "A server with OpenAI's chat API, for drafts and summaries. It gets a case's messages when an agent asks. A change removes model-key.",
+            since: 5,
+            { $0.languageModel.url },
+            { $0.languageModel.setURL($1) }
+        ),
+        row(
+            "model-name",
+            "one line of at most 256 bytes, or nothing",
+            "",
+            "The model's name at model-url. A server with one model needs none.",
+            since: 5,
+            { $0.languageModel.model },
+            { assign(line($1), to: &$0.languageModel.model) }
+        ),
+        row(
+            "model-key",
+            ModelEndpoint.keyForm(after: "model-url"),
+            "",
+            "The API key for model-url. It is stored encrypted, and never shown.",
+            since: 5,
+            { $0.languageModel.sealedKeyText },
+            { $0.languageModel.setSealedKey($1) }
+        ),
+        row(
+            "mail-rate",
+            "a number from 0 to 1000000",
+            "0",
+            "Mails a minute that the mail relay gets at most, shared by the nodes; 0: as many as it takes.",
+            { String($0.mailRate) },
+            { assign($1 == "0" ? 0 : rate($1), to: &$0.mailRate) }
+        ),
+        row(
+            "mail-return-tags",
+            "on or off",
+            "on",
+            "Answers come back to support+ID@example.com, so that each report finds its case; off: your server takes no + there.",
+            { $0.mailReturnTags ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.mailReturnTags) }
+        ),
+        row(
+            "automatic-mails",
+            "a number from 1 to 1000",
+            "4",
+            "Acknowledgements that one mail address gets in an hour, at most. The AI agent may send as many answers.",
+            { String($0.automaticMails) },
+            { assign(rate($1).flatMap { $0 <= 1_000 ? $0 : nil }, to: &$0.automaticMails) }
+        ),
+        row(
+            "acknowledgements",
+            "a number from 1 to 1000000",
+            "200",
+            "Acknowledgements that leave in an hour altogether, at most: as many as the busiest hour brings cases by mail. The AI agent may send as many answers.",
+            { String($0.acknowledgements) },
+            { assign(rate($1), to: &$0.acknowledgements) }
+        ),
+        row(
+            "trusted-mail-server",
+            "host names, as mx.example.com, with spaces between them, or nothing",
+            "",
+            "The name at the head of the Authentication-Results that your mail server adds; empty: no sender counts as proved.",
+            { $0.trustedMailServers.joined(separator: " ") },
+            { assign(words($1) { isHost($0) }, to: &$0.trustedMailServers) }
+        ),
+        row(
+            "mail-domains",
+            "domains, as example.com, with spaces between them, or nothing",
+            "",
+            "Your own mail domains: their forms write for customers, whom Reply-To names; empty: those of the queues' addresses.",
+            { $0.mailDomains.joined(separator: " ") },
+            { assign(words($1) { isHost($0) }, to: &$0.mailDomains) }
+        ),
+        row(
+            "mail-forms",
+            "mail addresses with spaces between them, or nothing",
+            "",
+            "Forms and groups elsewhere that write for customers, whom Reply-To names.",
+            { $0.mailForms.joined(separator: " ") },
+            { assign(words($1) { ContactURI.mail($0) != nil }, to: &$0.mailForms) }
+        ),
+        row(
+            "erase-after",
+            "whole years from 1y to 100y, or never",
+            "never",
+            "Erases cases for good this long after they were closed. A new or shorter period first waits for \(SystemState.erasureDelayNights) nightly runs.",
+            since: 4,
+            { $0.eraseAfterYears == 0 ? "never" : "\($0.eraseAfterYears)y" },
+            { assign(years($1), to: &$0.eraseAfterYears) }
+        ),
+    ]
+
+    private static func row(
+        _ name: String,
+        _ form: String,
+        _ defaultValue: String,
+        _ purpose: String,
+        since: ClusterVersion = .first,
+        _ read: @escaping @Sendable (ClusterSettings) -> String,
+        _ write: @escaping @Sendable (inout ClusterSettings, String) -> Bool
+    ) -> Row {
+        Row(
+            description: Description(
+                name: name,
+                form: form,
+                defaultValue: defaultValue,
+                purpose: purpose
+            ),
+            since: since,
+            read: read,
+            write: write
+        )
+    }
+
+    private static func assign<Value>(_ value: Value?, to setting: inout Value) -> Bool {
+        guard let value else { return false }
+        setting = value
+        return true
+    }
+}
