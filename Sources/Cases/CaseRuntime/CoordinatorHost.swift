@@ -286,6 +286,8 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
                         "term": "\(epoch.term)",
                     ]
                 )
+                // Timers may have fallen due during the election.
+                tick()
             }
         }
     }

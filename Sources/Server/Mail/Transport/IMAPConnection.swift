@@ -25,8 +25,9 @@ package final class IMAPConnection: @unchecked Sendable {
     /// million message UIDs.
     private static let responseBytesMax = IntakeLimits.mailBytesMax + (1 << 20)
     private static let readBytes = 64 << 10
-    /// How often a waiting call checks for cancellation.
-    private static let pollMilliseconds: Int32 = 200
+    /// How often a waiting call checks for cancellation, and whether a read is wanted. A scheduled
+    /// reply waits for that read.
+    private static let pollMilliseconds: Int32 = 50
 
     private let url: String
     private let handle: UnsafeMutableRawPointer
