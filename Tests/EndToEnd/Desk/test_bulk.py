@@ -10,6 +10,16 @@ from cluster import until
 from mailsystem import text
 from stage import Screen
 
+# Keeps the browser's store of drafts busy, as a slow disk does. `releaseDrafts` returns when a form has got its draft.
+HOLD_DRAFTS = """async () => {
+  const opening = indexedDB.open("casecluster");
+  await new Promise(done => opening.onsuccess = done);
+  const drafts = opening.result.transaction("drafts", "readwrite").objectStore("drafts");
+  let isHeld = true;
+  (function hold() { if (isHeld) drafts.count().onsuccess = hold; })();
+  window.releaseDrafts = () => new Promise(done => { document.addEventListener("draft:filled", done); isHeld = false; }).then(() => {});
+}"""
+
 
 @pytest.mark.long
 def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser, samples, outbox, pictures):
@@ -44,8 +54,13 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
     pane.get_by_label("Message").fill("Hello {first_name}, about {{ticket.id}}")
     pane.get_by_role("button", name="Continue").click()
     eva.see("{{ticket.id}} is not a known placeholder", "#bulk-pane")
+
+    # The correction is typed before the old text's draft has loaded.
+    page.evaluate(HOLD_DRAFTS)
     pane.get_by_role("button", name="Back").click()
     pane.get_by_label("Message").fill("Hello {first_name}, it works again.")
+    page.evaluate("releaseDrafts()")
+    expect(pane.get_by_label("Message")).to_have_value("Hello {first_name}, it works again.")
     pane.get_by_label("After sending").select_option("resolved")
     pictures(eva, "bulk-reply")
     pane.get_by_role("button", name="Continue").click()

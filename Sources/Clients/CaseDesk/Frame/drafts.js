@@ -99,7 +99,8 @@ function fill(form, { values, version, seen, key }) {
     if (field.type === "radio") field.checked ||= field.value === value;
     else if (field.type === "checkbox") field.checked = value === undefined ? field.checked || leavesOut(field) : field.value === value;
     else if (field.matches("select")) [...field.options].some(option => option.value === value) && (field.value = value);
-    else if (value !== undefined) field.value = field.value === field.defaultValue ? value : value + field.value;
+    // The server sends typed text back with an error or a step back. The draft then adds nothing to the field.
+    else if (![undefined, field.defaultValue].includes(value)) field.value = field.value === field.defaultValue ? value : value + field.value;
   }
   if (version && form.elements.version) form.elements.version.value = version;
   if (seen) form.dataset.seen = seen;
