@@ -1,4 +1,5 @@
 """Each test in a browser gets a node of its own, and Debian's Chromium."""
+import functools
 import shutil
 
 import pytest
@@ -14,18 +15,20 @@ DISABLED = ("AimEnabled,AvoidCorsURLLoaderRestartOnRedirect,AvoidUnnecessaryBefo
 
 
 @pytest.fixture(scope="session")
-def chromium():
-    """Every name that ends in .test is this machine, so that a site can be on another host than the node."""
+def launch():
+    """Starts a browser once. Every name that ends in .test is this machine, so that a site can be on another host than the node."""
     # The wait is shorter than the minute after which a page reloads itself, and so still finds a lost event.
     expect.set_options(timeout=20_000)
     with sync_playwright() as playwright:
-        yield playwright.chromium.launch(executable_path=shutil.which("chromium"),
-                                         args=["--no-sandbox", "--host-resolver-rules=MAP *.test 127.0.0.1", f"--disable-features={DISABLED}"])
+        options = ["--no-sandbox", "--host-resolver-rules=MAP *.test 127.0.0.1", f"--disable-features={DISABLED}"]
+        yield functools.cache(lambda program: playwright.chromium.launch(executable_path=shutil.which(program), args=options))
 
 
 @pytest.fixture
-def browser(chromium):
+def browser(launch, request):
     """Fails the test if a page's script has thrown an error."""
+    # The shell is the same engine, and opens a window in a fifth of the time. Frames on other sites need the whole browser's rules for storage.
+    chromium = launch("chromium-headless-shell" if request.path.parent.name == "Desk" else "chromium")
     Screen.faults.clear()
     yield chromium
     for context in chromium.contexts:
