@@ -1,3 +1,5 @@
+import Glibc
+
 /// Memory that is allocated once and used for many batches or reads.
 final class RawBuffer {
     let bytes: UnsafeMutableRawBufferPointer
@@ -5,8 +7,9 @@ final class RawBuffer {
     /// Allocates `count` zeroed bytes.
     init(count: Int) {
         precondition(count > 0)
-        bytes = .allocate(byteCount: count, alignment: 4096)
-        bytes.initializeMemory(as: UInt8.self, repeating: 0)
+        let start = UnsafeMutableRawPointer.allocate(byteCount: count, alignment: 4096)
+        memset(start, 0, count)  // `initializeMemory` sets one byte at a time in a debug build.
+        bytes = UnsafeMutableRawBufferPointer(start: start, count: count)
     }
 
     deinit { bytes.deallocate() }

@@ -1,3 +1,4 @@
+import Glibc
 import Primitives
 import RaftCore
 
@@ -153,7 +154,13 @@ struct SegmentScan {
             {
                 return offset
             }
-            offset += LogFormat.alignment
+            // The unused part of a segment is long: skip to the next byte that can begin the magic.
+            let rest = image.slice(offset + 5, all.count - offset - 5)
+            guard let start = rest.baseAddress,
+                let next = memchr(start, Int32(LogFormat.batchMagic & 0xFF), rest.count)
+            else { return nil }
+            let skipped = start.distance(to: UnsafeRawPointer(next))
+            offset += (skipped / LogFormat.alignment + 1) * LogFormat.alignment
         }
         return nil
     }
