@@ -17,7 +17,7 @@ extension SavedReply {
     public func text(customer: String, agent: String) -> String {
         let isName =
             customer.utf8.count <= Self.nameBytesMax
-            && !customer.contains(/[\[\]*@\/:]|\.\p{Ll}{2}|\.\p{Lu}{2}/)
+            && !customer.contains(/[\[\]*@\/:]|\.\p{L}{2}/)
         let name = isName ? customer.split(separator: " ").joined(separator: " ") : ""
         // Directories write "Berg, Ann".
         let first = name.split(separator: ",").last?.split(separator: " ").first ?? ""

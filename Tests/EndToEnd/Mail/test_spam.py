@@ -88,9 +88,20 @@ def test_spam_blocks_its_sender_but_never_their_reply_to_our_email(node, relay):
     assert [new["status"] for new in made] == ["deleted", "deleted", "new"] and case["id"] not in [new["id"] for new in made]
 
     # The agent undoes the step, and a late retry of it blocks nobody.
-    assert desk.ctl("eva", "case", "restore", case["id"])[0]["unblocked_sender"] == "ann@kund.example"
+    undo = ("case", "restore", case["id"], "--key", "undo")
+    assert desk.ctl("eva", *undo)[0]["unblocked_sender"] == "ann@kund.example"
     desk.ctl("eva", *mark)
     assert desk.blocked() == []
+
+    # Neither a late retry of the undo lifts a later block, nor a restore of somebody else's case under this address.
+    desk.ctl("eva", "case", "spam", case["id"])
+    desk.ctl("eva", *undo)
+    other = desk.ctl("eva", "case", "create", "Lamp", "--requester-address", "bo@kund.example")[0]["id"]
+    desk.ctl("eva", "case", "update", other, "--requester-address", "ann@kund.example")
+    desk.ctl("eva", "case", "spam", other)
+    desk.ctl("sam", "case", "restore", other)
+    assert desk.blocked() == ["ann@kund.example"]
+    desk.ctl("eva", "case", "restore", case["id"])
 
     # An agent can't lift a supervisor's block. Erasing the customer does, and the audit log never had the address.
     desk.ctl("sam", "sender", "block", "Ann@Kund.example")

@@ -76,7 +76,10 @@ extension SystemState {
             ContactURI.phone(requester.phone).flatMap(BlockedSenderRecord.name(ofContact:)).map {
                 [$0]
             } ?? []
-        if let uri = ContactURI.mail(requester.address), let address = ContactURI.address(in: uri) {
+        // Quotes around the local part name the same mailbox (RFC 5322, 3.2.4).
+        for given in [requester.address, requester.address.filter { $0 != "\"" && $0 != "\\" }] {
+            guard let uri = ContactURI.mail(given), let address = ContactURI.address(in: uri)
+            else { continue }
             names.append(address)
             if let plain = ContactURI.withoutTag(uri).flatMap(ContactURI.address) {
                 names.append(plain)

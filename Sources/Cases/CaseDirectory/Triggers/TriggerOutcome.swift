@@ -80,7 +80,16 @@ extension NewCase {
             details.contains(NamedValue(Interaction.sender, $0))
         }
         let isByIdentity = !trigger.from.isEmpty || !trigger.companies.isEmpty
-        return isUnverified || isByIdentity && !state.vouchesForSender(of: self) ? nil : wanted
+        let isClaimed = !state.vouchesForSender(of: self) || claimsNumber(in: trigger, state)
+        return isUnverified || isByIdentity && isClaimed ? nil : wanted
+    }
+
+    /// True if the trigger names the case's phone number, which the customer may merely have typed.
+    private func claimsNumber(in trigger: Trigger, _ state: SystemState) -> Bool {
+        guard let number = ContactURI.phone(requester.phone) else { return false }
+        let own = state.principal(requester.principal)?.contacts ?? [requester.principal.rawValue]
+        return !own.contains(number)
+            && trigger.from.contains { ContactURI.normalized($0) == number }
     }
 }
 

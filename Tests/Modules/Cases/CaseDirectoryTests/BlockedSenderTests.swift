@@ -43,6 +43,7 @@ import Testing
                 .name
         }
         #expect(block("Ann+news@example.org") == "ann@example.org")
+        #expect(block(#""a\nn"@example.org"#) == "ann@example.org")
         #expect(block("bo@mail.EXAMPLE.net") == "example.net")
         #expect(block("", phone: "+46701234567") == "+46701234567")
         for other in [

@@ -145,6 +145,15 @@ import Testing
         #expect(new.fields == [NamedValue("plan", "Own")] && new.spam == nil)
     }
 
+    @Test(arguments: ["tel:+46701234567", "mailto:ben@example.net"])
+    func onlyTheCustomersOwnNumberEarnsPriority(customer: String) throws {
+        let byNumber = trigger { ($0.priority, $0.from) = (.urgent, ["+46701234567"]) }
+        var new = try email()
+        (new.requester.principal, new.requester.phone) = (PrincipalID(customer), "+46701234567")
+        _ = new.apply([byNumber], keeping: [], cluster.state)
+        #expect(new.priority == (customer.hasPrefix("tel:") ? .urgent : .normal))
+    }
+
     @Test func anUnverifiedSenderEarnsNoPriority() throws {
         let byWord = trigger { $0.priority = .high }
         let bySender = trigger { ($0.priority, $0.from) = (.urgent, ["shop.example"]) }

@@ -48,10 +48,14 @@ extension ServiceContext {
         var (unblocked, blocked) = ("", "")
         if let id = command.target, let record = try await query(ReadRecord(id), of: shard),
             record.spam != nil,
-            case .success = CaseMachine.decide(record, command, at: clock.now())
+            case .success = CaseMachine.decide(record, command, at: clock.now()),
+            case .unknown = try await query(ReadKey(scope, isClients: true), of: shard)
         {
+            // The case may have been given another customer, whose block is not this case's.
+            let creation = try await query(ReadCreation(id: id, withRaw: false), of: shard)
+            let sender = creation?.new.requester ?? record.requester
             try await catchUpDirectory()
-            for entry in system.machine.state.blocks(ofIdentities: record.identities)
+            for entry in system.machine.state.blocks(ofIdentities: sender.identities)
             // An agent undoes only the block that their own step made.
             where command.actor.role == .supervisor || entry.caseID == id {
                 try await unblock(entry)
@@ -86,10 +90,10 @@ extension ServiceContext {
     }
 }
 
-extension CaseRecord {
+extension Requester {
     /// The customer's own address and number, as URIs.
     fileprivate var identities: [PrincipalID] {
-        [ContactURI.mail(requester.address), ContactURI.phone(requester.phone)]
+        [ContactURI.mail(address), ContactURI.phone(phone)]
             .compactMap { $0.map { PrincipalID($0) } }
     }
 }

@@ -57,8 +57,10 @@ struct TriggerTest: Sendable {
             withRaw: !trigger.words.isEmpty || !trigger.header.isEmpty
         )
         guard let shard = context.shard(of: record.id),
-            let new = try await context.query(query, of: shard)?.new
+            var new = try await context.query(query, of: shard)?.new
         else { return false }
+        // A new desk has nothing but samples to try a trigger on.
+        new.isSample = false
         let state = context.system.machine.state
         var found = set.candidates(for: new, saying: nil, at: record.createdAt, state)
         // The stored message has its quoted history. Only a match is worth parsing the email again.
