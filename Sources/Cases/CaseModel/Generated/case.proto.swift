@@ -1417,7 +1417,7 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
         case leftBacklog = 12
         /// One contact was not enough, so no resolution is a first-contact resolution.
         case furtherContact = 13
-        /// The case is no matter of its own: it is merged, or was only a thank-you.
+        /// The case is no matter of its own: it was merged (value 1), or was only a thank-you.
         case setAside = 14
 
         package var label: String {

@@ -62,7 +62,8 @@ extension CaseRecord {
     fileprivate var counted: [Milestone] {
         // An answered case stays, or its owner could remove a bad result by calling it spam.
         if spam != nil, milestones[.firstResponse] == nil { return [] }
-        return milestones[.setAside] == nil ? milestones : milestones.filter { $0.kind == .thanked }
+        guard let aside = milestones[.setAside] else { return milestones }
+        return aside.value == 1 ? [] : milestones.filter { $0.kind == .thanked }
     }
 
     fileprivate var tagKeys: [[UInt8]] { tags.map { Array($0.utf8) } }

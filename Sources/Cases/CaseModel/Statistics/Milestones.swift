@@ -76,7 +76,7 @@ extension CaseRecord {
             reach(.leftBacklog, by: owner, before.status.rawValue)
         }
         if action == .merge || action == .thanks && answers == 0 && milestones[.resolved] == nil {
-            mark(as: .setAside)
+            mark(as: .setAside, action == .merge ? 1 : 0)
         } else if status == .closed, before.statusOutsideTrash != .closed {
             reach(.closed, by: owner)
         }
@@ -141,10 +141,10 @@ extension CaseRecord {
     }
 
     /// Adds a milestone that is counted in no row, and so needs no names.
-    private mutating func mark(as kind: Milestone.Kind) {
+    private mutating func mark(as kind: Milestone.Kind, _ value: UInt8 = 0) {
         withdraw(kind)
         milestones.append(
-            Milestone(kind: kind, at: updatedAt, queue: QueueID(""), team: TeamID(""), value: 0)
+            Milestone(kind: kind, at: updatedAt, queue: QueueID(""), team: TeamID(""), value: value)
         )
     }
 

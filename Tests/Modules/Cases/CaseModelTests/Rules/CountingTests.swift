@@ -140,6 +140,16 @@ import Testing
         #expect(sum() == CaseStatistics(thanks: 1))
     }
 
+    @Test mutating func aMergedCaseCountsNoThankYou() throws {
+        try begin { $0.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)] }
+        try act(.thanks, by: .agent)
+        try act(.merge(MergeOrder(target: Fixture.otherID, version: 2)), by: .supervisor)
+        #expect(sum() == CaseStatistics())
+        try act(.archive(boundary: now + .seconds(1)), by: .system)
+        try act(.undoMerge(defaultQueue: Fixture.queue), by: .supervisor)
+        #expect(sum() == CaseStatistics())
+    }
+
     @Test mutating func aCaseFromBeforeTheUpgradeIsNeitherCountedAgainNorWithdrawn() throws {
         facts.version = 4
         try begin()
