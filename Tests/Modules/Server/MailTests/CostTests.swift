@@ -31,7 +31,7 @@ struct CostTests {
 
     @Test(arguments: [
         "attached: commas", "attached: commas after a late colon", "parts: hidden type",
-        "parts: charsets",
+        "parts: charsets", "header: words and commas",
     ])
     func mailOverTheBudgetBecomesACaseWithItsRawText(kind: String) throws {
         let mail = Array("Subject: Lamp\n".utf8) + HostileMails.mail(kind, bytes: 400_000)

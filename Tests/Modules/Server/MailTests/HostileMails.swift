@@ -140,7 +140,7 @@ enum HostileMails {
             "header: references": runs("", "References: ", "<a>", 60_000, "\n"),
             "header: commas": fields("a,"),
             "header: comments": fields("(a,"),
-            "header: words": fields("a b,"),
+            "header: words and commas": fields("a b,"),
             "header: second domains": fields("a@a@a,"),
             "header: open encoded words": fields("=?a?B?"),
             "header: charsets": fields(charsets),
