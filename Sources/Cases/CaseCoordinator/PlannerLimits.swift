@@ -22,6 +22,9 @@ package enum PlannerLimits {
     /// The maximum number of sweeps (commands that fire a shard's due timers) in flight. This many
     /// use a small cluster fully, and still leave room in the log for clients' commands.
     package static let sweepsInFlightMax = 32
+    /// A cluster with many shards has more sweeps in flight, with smaller pages, so that each shard
+    /// has its turn within this many round trips.
+    static let sweepRoundsMax = 2
     /// The maximum number of shards that archive concurrently. The nightly run is not urgent.
     package static let nightShardsInFlightMax = 8
     /// The maximum number of `ownerGone` and `ownerBack` commands in flight.
@@ -52,8 +55,7 @@ package enum PlannerLimits {
 
     /// Returns one shard's share of `pageCasesMax` when `shards` shards work concurrently.
     static func page(shards: Int) -> UInt32 {
-        assert((1...sweepsInFlightMax).contains(shards), "each shard's page has some cases")
-        return pageCasesMax / UInt32(shards)
+        max(1, pageCasesMax / UInt32(shards))
     }
 
     /// Caps the estimate of how far a shard's clock is behind the coordinator's, in milliseconds.

@@ -28,6 +28,9 @@ struct RetryQueue<Key: Hashable & Comparable & Sendable>: Sendable {
         self.limit = limit
     }
 
+    /// The number of keys that would be in flight if none were backing off.
+    var concurrency: Int { min(entries.count, limit) }
+
     /// Advances time by one tick. Fails attempts that have timed out, and requeues keys whose
     /// backoff has ended.
     mutating func tick() {

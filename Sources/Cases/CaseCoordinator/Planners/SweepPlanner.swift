@@ -65,13 +65,16 @@ struct SweepPlanner: Sendable {
 
     private let epoch: Epoch
     private var shards: [Shard]
-    private var slots = RetryQueue<ShardID>(limit: PlannerLimits.sweepsInFlightMax)
+    private var slots: RetryQueue<ShardID>
     private var now = Timestamp.zero
     private var ticks: UInt64 = 0
 
     init(epoch: Epoch, shardCount: Int) {
         self.epoch = epoch
         shards = [Shard](repeating: Shard(), count: shardCount)
+        slots = RetryQueue(
+            limit: max(PlannerLimits.sweepsInFlightMax, shardCount / PlannerLimits.sweepRoundsMax)
+        )
     }
 
     /// Sends a sweep command, which fires due timers, to each shard that needs one. `now` is the
@@ -166,9 +169,8 @@ struct SweepPlanner: Sendable {
         }
     }
 
-    private var pageMax: UInt32 {
-        PlannerLimits.page(shards: min(shards.count, PlannerLimits.sweepsInFlightMax))
-    }
+    /// Only the shards that have work share the pages' budget.
+    private var pageMax: UInt32 { PlannerLimits.page(shards: slots.concurrency) }
 
     // MARK: Clocks
 

@@ -63,6 +63,26 @@ import Testing
         #expect(world.outMax <= PlannerLimits.sweepsInFlightMax)
     }
 
+    @Test(arguments: [40, 256, 1_024])
+    func everySweepBeginsWithinItsSecond(shards: Int) {
+        var world = CoordinatorSimulation(seed: 1, shardCount: shards)
+        for position in 0..<shards { world.addCase(to: position, dueAt: world.now) }
+        world.elect()
+        world.run(milliseconds: 1_000)
+        #expect(world.shards.allSatisfy { $0.firstDue == nil })
+    }
+
+    @Test func aLoneDueShardGetsAWholePage() {
+        let epoch = Epoch(incarnation: 1, term: Term(1))
+        var (planner, attempts) = (SweepPlanner(epoch: epoch, shardCount: 40), UInt64(0))
+        let effects = planner.announced(ShardID(3), dueAt: .zero, &attempts)
+        guard case .send(_, .sweep(_, _, let limit), _)? = effects.first else {
+            Issue.record("no sweep in \(effects)")
+            return
+        }
+        #expect(limit == PlannerLimits.pageCasesMax)
+    }
+
     /// Goal: cases that became due while there was no coordinator are handled immediately after
     /// recovery.
     @Test func outagesAreCaughtUp() {
