@@ -15,9 +15,6 @@ final class FreeFiles {
         var isReused: Bool
     }
 
-    /// The number of zero bytes written per step. Writing 1 MiB adds only a fraction of a
-    /// millisecond to a sync.
-    static let stepBytes = 1 << 20
     private static let prefix = "free-"
     private static let zeroedSuffix = ".zero"
     private static let reusedSuffix = ".used"
@@ -32,8 +29,9 @@ final class FreeFiles {
     private var keptMax: Int { wanted + 1 }
     private(set) var files: [File] = []
     private var nextNumber: UInt64 = 1
-    private var building: (name: String, file: any LogFile, filled: UInt64)?
-    private lazy var zeros = RawBuffer(count: Self.stepBytes)
+    private var building: ZeroFill?
+    /// Runs the writing of zeros for files that are not needed yet.
+    var background: BackgroundWork = { $0() }
 
     init(fileSystem: any LogFileSystem, directory: String, configuration: LogConfiguration) {
         self.fileSystem = fileSystem
@@ -82,9 +80,8 @@ final class FreeFiles {
     /// Deletes a retired segment's file instead of reusing it.
     func remove(_ name: String) throws(LogError) { try fileSystem.remove(path(name)) }
 
-    /// The maximum number of chunks of zeros that one call to `replaceUsed` writes to new spare
-    /// files.
-    private static let stepsMax = 4
+    /// The number of zero bytes that one call to `replaceUsed` adds to a new spare file.
+    private static let replacedBytesMax: UInt64 = 4 << 20
 
     private var newFiles: Int { files.count { !$0.isReused } }
 
@@ -96,7 +93,10 @@ final class FreeFiles {
     /// - Returns: Whether the replacement is complete.
     func replaceUsed() throws(LogError) -> Bool {
         do {
-            for _ in 0..<Self.stepsMax where newFiles < wanted { try step() }
+            while newFiles < wanted {
+                try prepare(bytes: (building?.filledBytes ?? 0) + Self.replacedBytesMax)
+                guard building == nil else { break }
+            }
             guard newFiles >= wanted else { return false }
         } catch {
             guard case .diskFull = error else { throw error }
@@ -112,15 +112,9 @@ final class FreeFiles {
     /// disk space. A crash is harmless, because the file's contents are no longer needed.
     private func overwrite(_ slot: Int) throws(LogError) {
         let old = files[slot].name
-        let file = try fileSystem.open(path(old))
-        var filled: UInt64 = 0
-        while filled < segmentBytes {
-            let count = min(UInt64(Self.stepBytes), segmentBytes - filled)
-            try file.write(zeros.slice(0, Int(count)), at: filled)
-            filled += count
-        }
-        try file.synchronize()
-        file.close()
+        let fill = ZeroFill(try fileSystem.open(path(old)), name: old, bytes: segmentBytes)
+        defer { fill.close() }
+        try fill.finish()
         let name = String(old.dropLast(Self.reusedSuffix.count)) + Self.zeroedSuffix
         try fileSystem.rename(path(old), to: path(name))
         files[slot] = File(name: name, isReused: false)
@@ -130,7 +124,7 @@ final class FreeFiles {
     func trim(to count: Int) throws(LogError) {
         if let spare = building, files.count >= count {
             building = nil
-            spare.file.close()
+            spare.close()
             try fileSystem.remove(path(spare.name + ".new"))
         }
         while files.count > count { try fileSystem.remove(path(files.removeLast().name)) }
@@ -141,18 +135,37 @@ final class FreeFiles {
 
     /// Creates spare files until the pool has `count` of them.
     func fill(to count: Int) throws(LogError) {
-        while files.count < count { try step() }
+        while files.count < count {
+            try build { fill throws(LogError) in
+                try fill.finish()
+                return true
+            }
+        }
     }
 
-    /// Writes the next chunk of a new spare file. If the disk is full, deletes the partial file and
-    /// throws `LogError.diskFull`.
-    func step() throws(LogError) {
+    /// Has the next spare file filled up to `bytes` in the background, without waiting for it.
+    func prepare(bytes: UInt64) throws(LogError) {
+        try build { fill throws(LogError) in try fill.advance(to: bytes, by: background) }
+    }
+
+    /// Works on the next spare file, and adds it to the pool if `isComplete` says so. If the disk is
+    /// full, deletes the partial file and throws `LogError.diskFull`.
+    private func build(_ isComplete: (ZeroFill) throws(LogError) -> Bool) throws(LogError) {
         do {
-            try advance()
+            if building == nil {
+                let name = "\(Self.prefix)\(nextNumber)\(Self.zeroedSuffix)"
+                nextNumber += 1
+                let file = try fileSystem.create(path(name + ".new"))
+                building = ZeroFill(file, name: name, bytes: segmentBytes)
+                try file.preallocate(bytes: segmentBytes)
+            }
+            guard let fill = building, try isComplete(fill) else { return }
+            close()
+            try fileSystem.rename(path(fill.name + ".new"), to: path(fill.name))
+            files.append(File(name: fill.name, isReused: false))
         } catch {
             if let broken = building {
-                building = nil
-                broken.file.close()
+                close()
                 // Delete the partial file only if the error is a full disk. Any other error stops
                 // the log, and the next startup deletes the file.
                 if case .diskFull = error { try fileSystem.remove(path(broken.name + ".new")) }
@@ -161,29 +174,8 @@ final class FreeFiles {
         }
     }
 
-    private func advance() throws(LogError) {
-        if building == nil {
-            let name = "\(Self.prefix)\(nextNumber)\(Self.zeroedSuffix)"
-            nextNumber += 1
-            building = (name, try fileSystem.create(path(name + ".new")), 0)
-            try building?.file.preallocate(bytes: segmentBytes)
-        }
-        guard let (name, file, filled) = building else { return }
-        let count = min(UInt64(Self.stepBytes), segmentBytes - filled)
-        try file.write(zeros.slice(0, Int(count)), at: filled)
-        building?.filled += count
-        // Sync the spare file after each chunk. One large sync at the end would delay the next log
-        // write.
-        try file.synchronize()
-        guard filled + count == segmentBytes else { return }
-        file.close()
-        building = nil
-        try fileSystem.rename(path(name + ".new"), to: path(name))
-        files.append(File(name: name, isReused: false))
-    }
-
     func close() {
-        building?.file.close()
+        building?.close()
         building = nil
     }
 }

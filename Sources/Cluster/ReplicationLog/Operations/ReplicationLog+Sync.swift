@@ -21,7 +21,7 @@ extension ReplicationLog {
             if bytes > 0 { try commitBatch() }
             let receipts = takeReceipts()
             acknowledge(receipts)
-            if bytes > 0 { try tidy(after: bytes) }
+            if bytes > 0 { try tidy() }
             return receipts
         }
     }
@@ -127,22 +127,25 @@ extension ReplicationLog {
         )
     }
 
+    /// Moves the filling of spare segments off the log's thread. The log waits for it only if it
+    /// needs the file.
+    package func fillSpareFiles(by background: @escaping BackgroundWork) {
+        free.background = background
+    }
+
     /// Whether the current segment is more than half full, so that the next one should be prepared.
     var isNextSegmentDue: Bool { current.freeBytes < current.header.segmentBytes / 2 }
 
     /// Frees the oldest segment and prepares the next one, if due. Runs after the writes were
     /// acknowledged. A disk-full error is ignored here, because a later write reports it if it
     /// needs the space.
-    private func tidy(after bytes: Int) throws(LogError) {
+    private func tidy() throws(LogError) {
         do {
             try retireOldest()
-            // Fill the next segment file with zeros twice as fast as the log grows, so that the
-            // file is ready in time.
-            guard isNextSegmentDue else { return }
-            for _ in 0...(2 * bytes / FreeFiles.stepBytes)
-            where free.files.count < free.wanted {
-                try free.step()
-            }
+            // Fill the next segment file with zeros four times as fast as the log grows, so that it
+            // is ready when this one is three quarters full.
+            guard isNextSegmentDue, free.files.count < free.wanted else { return }
+            try free.prepare(bytes: 4 * (current.header.segmentBytes / 2 - current.freeBytes))
         } catch {
             guard case .diskFull = error else { throw error }
         }

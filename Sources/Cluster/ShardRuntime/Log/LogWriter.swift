@@ -65,6 +65,7 @@ package final class LogWriter: @unchecked Sendable {
 
     private let log: ReplicationLog
     private let lane: any Lane
+    private let spareLane: any Lane
     private let queue = Mutex(Queue())
     private let onFailure: @Sendable (any Error) -> Void
     private let onFull: @Sendable (Bool) -> Void
@@ -84,7 +85,8 @@ package final class LogWriter: @unchecked Sendable {
 
     /// - Parameters:
     ///   - log: An open log. The writer takes exclusive ownership of it.
-    ///   - lane: The lane on which all log I/O runs.
+    ///   - lane: The lane on which the log is written.
+    ///   - spareLane: The lane that fills spare segments with zeros.
     ///   - observer: Notified of each sync.
     ///   - onFailure: Called once, on the writer's thread, after a fatal error. Nothing is written
     ///     afterwards.
@@ -92,12 +94,15 @@ package final class LogWriter: @unchecked Sendable {
     package init(
         log: ReplicationLog,
         lane: any Lane = SerialThread(name: "log-writer"),
+        spareLane: any Lane = SerialThread(name: "log-spare"),
         observer: (any ReplicaObserver)? = nil,
         onFailure: @escaping @Sendable (any Error) -> Void,
         onFull: @escaping @Sendable (Bool) -> Void
     ) {
         self.log = log
         self.lane = lane
+        self.spareLane = spareLane
+        log.fillSpareFiles { spareLane.submit($0) }
         self.observer = observer
         segments = Atomic(log.segmentCount)
         segmentBytesEach = log.configuration.segmentBytes
@@ -228,6 +233,7 @@ package final class LogWriter: @unchecked Sendable {
             log.close()
         }
         lane.close()
+        spareLane.close()
     }
 
     // MARK: On the lane

@@ -149,6 +149,29 @@ import Testing
         #expect(log.compactionWanted(isIdle: true).isEmpty)
     }
 
+    @Test(arguments: [true, false])
+    func theLogWaitsForASpareFileOnlyWhenItNeedsIt(isFilledInTime: Bool) throws {
+        let disk = SimulatedDisk()
+        let (log, _) = try LogFixture.open(disk)
+        var (jobs, index): ([() -> Void], UInt64) = ([], 0)
+        log.fillSpareFiles { jobs.append($0) }
+        func syncsOfAnEntry() throws -> Int {
+            let before = disk.syncs
+            index += 1
+            try log.append([.entries(quiet, [LogFixture.entry(index, bytes: 200)])])
+            try log.sync()
+            return Int(disk.syncs - before)
+        }
+        while jobs.isEmpty { try #require(try syncsOfAnEntry() == 1) }
+        if isFilledInTime { jobs.removeFirst()() }
+        #expect(try syncsOfAnEntry() == 1)
+        #expect(disk.paths.contains { $0.hasSuffix(".new") } == !isFilledInTime)
+        while log.segmentCount == 1 { _ = try syncsOfAnEntry() }
+        let before = disk.syncs
+        for job in jobs { job() }
+        #expect(disk.syncs == before, "a late job leaves the finished file alone")
+    }
+
     @Test func removedGroupPinsNoSegments() throws {
         let disk = SimulatedDisk()
         let (log, _) = try LogFixture.open(disk)
