@@ -183,17 +183,29 @@ package enum CaseMachine {
     ) -> [ActionName] {
         guard maySee(actor, record) else { return [] }
         let isMute = actor.role.isStaff && !record.reachesCustomer
-        let answers: Set<ActionName> = [
-            .comment, .answerWithoutTaking, .requestInfo, .scheduleReply,
-        ]
-        return ActionName.allCases.filter { action in
-            if isMute, answers.contains(action) { return false }
-            let relationship = Relationship.of(actor, in: record, doing: action)
-            return rows[Int(action.rawValue)].contains { row in
-                row.from.contains(record.status) && !row.by.isDisjoint(with: relationship)
-                    && row.applies(in: version) && isOpen(row, actor, record)
+        let possible = Relationship.possible(for: actor)
+        var found: [ActionName] = []
+        for row in rowsByStatus[Int(record.status.rawValue)]
+        where !row.by.isDisjoint(with: possible) && row.on != found.last && row.applies(in: version)
+        {
+            if isMute, answers.contains(row.on) { continue }
+            let relationship = Relationship.of(actor, in: record, doing: row.on)
+            if !row.by.isDisjoint(with: relationship), isOpen(row, actor, record) {
+                found.append(row.on)
             }
         }
+        return found
+    }
+
+    private static let answers: Set<ActionName> = [
+        .comment, .answerWithoutTaking, .requestInfo, .scheduleReply,
+    ]
+
+    /// The rows that lead from each status, by its raw value, in the order of their actions.
+    private static let rowsByStatus: [[Transition]] = (0...CaseStatus.allCases.count).map {
+        status in
+        ActionName.allCases.flatMap { rows[Int($0.rawValue)] }
+            .filter { $0.from.contains { $0.rawValue == status } }
     }
 
     /// Whether `actor` may use this transition on the case. Guards that need the command's content
