@@ -71,6 +71,10 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     // Bugs in the store.
     /// After applying a batch, the store saves the old applied index instead of the new one.
     case storesAppliedIndexLate
+    /// A read of a busy case returns its row, although the memory has a newer state.
+    case readIgnoresMemory
+    /// A row of a command that was answered from memory is never written.
+    case losesUnwrittenRow
     /// A shard accepts commands from a deposed coordinator, because it does not check the epoch.
     case forgetsEpoch
     /// An idempotency key returns its stored result even for a different request.

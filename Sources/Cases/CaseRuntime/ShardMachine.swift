@@ -14,8 +14,6 @@ package final class ShardMachine: StoredMachine {
     package let index: SearchIndex?
     private let listeners: Mutex<[any ShardListener]> = Mutex([])
     private let isClosed = Atomic(false)
-    /// True if the open transaction has changes that must be reported to listeners on commit.
-    private let hasChanges = Atomic(false)
     private let files: any StoreFiles
     private let onDamage: @Sendable (StoreError) -> Void
 
@@ -52,9 +50,9 @@ package final class ShardMachine: StoredMachine {
         return SnapshotID(index: state.appliedIndex, term: state.appliedTerm)
     }
 
-    package var time: Timestamp { store.state.shardTime }
+    package var time: Timestamp { store.shardTime }
 
-    package var erasedIndex: LogIndex { store.state.erasedIndex }
+    package var erasedIndex: LogIndex { store.erasedIndex }
 
     /// Runs `body` on a consistent view of the store. Retries once if the file was replaced during
     /// the read.
@@ -91,6 +89,25 @@ package final class ShardMachine: StoredMachine {
         answers(try store.extend(entries))
     }
 
+    package func applyInMemory(_ proposals: [Proposal<ShardCommand>]) throws -> [ShardResult?] {
+        answers(try resultsInMemory(proposals))
+    }
+
+    /// Applies proposals until one needs the file.
+    package func resultsInMemory(
+        _ proposals: [Proposal<ShardCommand>]
+    ) throws(StoreError) -> [AppliedResult] {
+        let store = store
+        var results: [AppliedResult] = []
+        results.reserveCapacity(proposals.count)
+        for proposal in proposals {
+            let stamped = StampedShardCommand(at: proposal.at, command: proposal.command)
+            guard let result = try store.applyInMemory(proposal.entry, stamped) else { break }
+            results.append(result)
+        }
+        return results
+    }
+
     /// Notifies listeners of applied changes that concern the coordinator.
     /// - Returns: One result per entry.
     package func answers(_ results: [AppliedResult]) -> [ShardResult?] {
@@ -98,7 +115,6 @@ package final class ShardMachine: StoredMachine {
         answers.reserveCapacity(results.count)
         var change = ShardChange()
         for result in results {
-            if !result.changes.isEmpty { hasChanges.store(true, ordering: .relaxed) }
             if let at = result.dueAt { change.due = min(change.due ?? at, at) }
             if result.changes.contains(where: \.movesCase) { change.needsDispatch = true }
             if case .answered(let answer, _) = result.outcome {
@@ -118,9 +134,9 @@ package final class ShardMachine: StoredMachine {
     }
 
     package func commit() throws {
-        let hasChanges = hasChanges.exchange(false, ordering: .relaxed)
+        let position = store.state.feedPosition
         let hasErased = try store.commit()
-        guard hasChanges || hasErased else { return }
+        guard store.state.feedPosition > position || hasErased else { return }
         for listener in listeners.withLock({ $0 }) {
             if hasErased { listener.feedRewritten(shard) }
             listener.shardChanged(shard)
@@ -156,7 +172,8 @@ extension ShardMachine {
     }
 }
 
-/// Receives a shard's change notifications on the store's serial queue. Its methods must not block.
+/// Receives a shard's change notifications, on the store's serial queue or the replica's event loop.
+/// Its methods must not block.
 package protocol ShardListener: Sendable {
     /// Whether a client is watching the feeds and needs every change without delay.
     var isWatching: Bool { get }

@@ -13,13 +13,15 @@ import Synchronization
 /// log, but never ahead; it catches up by replaying the log after `appliedIndex`.
 ///
 /// Call `apply` from one thread at a time. All other methods are safe on any thread. They block on
-/// file I/O, so never call them on an event loop.
+/// file I/O, so never call them on an event loop, except `applyInMemory` and `busyCase`.
 package final class ShardStore: Sendable {
     package let shard: ShardID
     let file: DatabaseFile
     private let published: Mutex<ShardState>
     private let writer: WriterBox
     private let retention: StoreRetention
+    /// True if the open transaction has an email that is due before all others.
+    private let hasNewMail = Atomic(false)
 
     /// Opens or creates the shard's file.
     /// - Throws: `.foreignFile`, `.wrongShard` or `.otherFormat`, leaving the file unchanged, or an
@@ -62,7 +64,7 @@ package final class ShardStore: Sendable {
                 retention: retention,
                 versionKnown: configuration.versionKnown
             )
-            writer.writer = open
+            writer.replace(with: open)
             published.withLock { $0 = open.memory.state }
         }
     }
@@ -103,6 +105,8 @@ package final class ShardStore: Sendable {
     package var appliedTerm: Term { published.withLock { $0.appliedTerm } }
     /// The shard's replicated time. A leader never gives a command an earlier timestamp.
     package var shardTime: Timestamp { published.withLock { $0.shardTime } }
+    /// See `ShardState.erasedIndex`.
+    package var erasedIndex: LogIndex { published.withLock { $0.erasedIndex } }
     /// The most recently assigned case id.
     package var lastCaseID: CaseID? { published.withLock { $0.lastCaseID } }
 
@@ -132,17 +136,64 @@ package final class ShardStore: Sendable {
         return try file.extend {
             writer.undo()
         } _: { _ throws(StoreError) in
-            guard let open = writer.writer else { throw .stopped }
-            if writer.before == nil {
-                writer.before = open.memory
-                open.memory.hasErased = false
-                open.memory.hasFiles = false
+            try writer.use { open throws(StoreError) in
+                let before = open.memory.state.nextDeliveryAt
+                defer { noteMail(in: open, before: before) }
+                do throws(StoreError) {
+                    return try open.apply(batch)
+                } catch {
+                    // Undo before the lock is released, or `busyCase` could see half an entry.
+                    open.undo()
+                    throw error
+                }
             }
-            return try open.apply(batch)
         }
     }
 
-    /// Commits the batches applied by `extend`, if any.
+    /// Applies the next entry as `extend` does, but without the file, and never waits. It may run
+    /// during a `commit`; its rows then belong to the next one, and are rolled back if this one fails.
+    ///
+    /// - Parameters:
+    ///   - entry: a committed and locally durable entry.
+    ///   - stamped: the command that the entry's payload encodes.
+    /// - Returns: nil if the entry must go through `extend`. Nothing has changed then.
+    /// - Throws: errors after which the replica must stop.
+    package func applyInMemory(
+        _ entry: Entry,
+        _ stamped: StampedShardCommand
+    ) throws(StoreError) -> AppliedResult? {
+        try writer.useIfFree { open throws(StoreError) in
+            let before = open.memory.state.nextDeliveryAt
+            defer { noteMail(in: open, before: before) }
+            return try open.applyInMemory(entry, stamped)
+        }
+    }
+
+    private func noteMail(in writer: ShardWriter, before: Timestamp?) {
+        guard let next = writer.memory.state.nextDeliveryAt, next < before ?? .distantFuture
+        else { return }
+        hasNewMail.store(true, ordering: .relaxed)
+    }
+
+    /// Returns a recently changed case from memory, with the shard's cluster version, and never waits.
+    /// Nil unless the memory has the case, and all entries through `index`.
+    package func busyCase(
+        _ id: CaseID,
+        through index: LogIndex
+    ) -> (record: CaseRecord, version: ClusterVersion)? {
+        #if CASECLUSTER_FAULTS
+        if DeliberateFault.readIgnoresMemory.isOn {
+            let row = try? read { reader throws(StoreError) in try reader.record(id) }
+            return row.map { ($0, state.version) }
+        }
+        #endif
+        return writer.useIfFree { open in
+            guard open.memory.state.appliedIndex >= index else { return nil }
+            return open.busyCase(id).map { ($0.record, open.memory.state.version) }
+        }
+    }
+
+    /// Writes and commits the entries applied by `extend` and `applyInMemory`, if any.
     /// - Returns: true if data was erased. Feed items read earlier may then contain erased customer
     ///   names.
     /// - Throws: the same errors as `extend`.
@@ -150,14 +201,18 @@ package final class ShardStore: Sendable {
     package func commit() throws(StoreError) -> Bool {
         let memory = try file.commit {
             writer.undo()
-        } _: { _ throws(StoreError) -> ShardWriter.Memory? in
-            guard let open = writer.writer else { throw .stopped }
-            guard let before = writer.before else { return nil }
-            try open.flush(since: before)
-            return open.memory
+        } _: { db throws(StoreError) -> ShardWriter.Memory? in
+            let changes = try writer.use { open throws(StoreError) in
+                hasNewMail.store(false, ordering: .relaxed)
+                return try open.seal()
+            }
+            guard let changes else { return nil }
+            if !db.isInsideTransaction { try translating { try db.beginTransaction(.immediate) } }
+            for write in changes.writes { try write(changes.tables) }
+            return changes.memory
         }
         guard let memory else { return false }
-        writer.before = nil
+        try writer.use { $0.written = memory }
         // Remove leftovers of the erased data before publishing the new state. Otherwise a
         // checkpoint could report the erasure as complete while the file still holds the data.
         if memory.state.erasedIndex > state.erasedIndex {
@@ -175,9 +230,11 @@ package final class ShardStore: Sendable {
         return memory.hasErased
     }
 
-    /// True if a checkpoint is waiting for the write lock. The caller should commit its open
-    /// transaction.
-    package var isCommitWanted: Bool { file.wantsTurn.load(ordering: .relaxed) }
+    /// True if the caller should commit its open transaction: a checkpoint is waiting for the write
+    /// lock, or the outbox can't see a new email yet.
+    package var isCommitWanted: Bool {
+        file.wantsTurn.load(ordering: .relaxed) || hasNewMail.load(ordering: .relaxed)
+    }
 
     /// Runs reads on one snapshot of the file. `body` must not block. An open snapshot prevents
     /// reuse of the WAL, so the read is interrupted after the configured timeout.
@@ -201,9 +258,10 @@ package final class ShardStore: Sendable {
     /// replicas don't get them. No transaction may be open.
     package func addStatistics(_ rows: [StatisticsKey: CaseStatistics]) throws(StoreError) {
         try file.write { _ throws(StoreError) in
-            guard let open = writer.writer else { throw .stopped }
-            open.memory.statistics = rows
-            try open.writeStatistics()
+            try writer.use { open throws(StoreError) in
+                open.memory.statistics = rows
+                try open.writeStatistics()
+            }
         }
     }
 
@@ -240,24 +298,33 @@ package final class ShardStore: Sendable {
             // Ignore the failed commit. The rolled-back entries are replayed from the Raft log when
             // the file is next opened.
         }
-        try file.onWriter { _ throws(StoreError) in writer.writer = nil }
+        try file.onWriter { _ throws(StoreError) in writer.replace(with: nil) }
         try file.close()
     }
 }
 
 /// Holds the `ShardWriter`, whose prepared statements work only on the database's write connection.
 ///
-/// `@unchecked Sendable` is safe: the apply thread is the only user until `close`, which runs after
-/// the last apply.
+/// `@unchecked Sendable` is safe: `lock` guards `writer`.
 private final class WriterBox: @unchecked Sendable {
-    var writer: ShardWriter?
-    /// The writer's in-memory state at the start of the open transaction. Nil if no transaction is
-    /// open.
-    var before: ShardWriter.Memory?
+    private let lock = Mutex(())
+    private var writer: ShardWriter?
 
-    /// Restores the writer's in-memory state after a rollback.
-    func undo() {
-        if let before { writer?.restore(before) }
-        before = nil
+    func replace(with writer: ShardWriter?) { lock.withLock { _ in self.writer = writer } }
+
+    func use<Value>(_ body: (ShardWriter) throws(StoreError) -> Value) throws(StoreError) -> Value {
+        var value: Value?
+        try lock.withLock { _ throws(StoreError) in value = try writer.map(body) }
+        guard let value else { throw .stopped }
+        return value
     }
+
+    /// Returns nil if the store is closed, or another thread is using the writer.
+    func useIfFree<Value: Sendable, Failure>(
+        _ body: (ShardWriter) throws(Failure) -> Value?
+    ) throws(Failure) -> Value? {
+        try lock.withLockIfAvailable { _ throws(Failure) in try writer.flatMap(body) } ?? nil
+    }
+
+    func undo() { lock.withLock { _ in writer?.undo() } }
 }

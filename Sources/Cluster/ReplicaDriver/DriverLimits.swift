@@ -4,9 +4,9 @@ package struct DriverLimits: Sendable {
     /// The maximum number of local proposals that await a result. Further proposals are refused as
     /// overload.
     package var proposalsMax = 4_096
-    /// The maximum payload bytes batched for one `flush`. Further proposals are refused as
-    /// overload, but a batch's first proposal is always accepted. The value equals the Raft core's
-    /// limit on uncommitted bytes, because the core would refuse a larger batch entirely.
+    /// The maximum payload bytes of local proposals that wait for a quorum or for the store. Further
+    /// proposals are refused as overload, but a lone one is always accepted. The value equals the Raft
+    /// core's limit on uncommitted bytes, because the core would refuse a larger batch entirely.
     package var proposalBytesMax = 64 << 20
     /// The maximum size of one payload. The log cannot store a larger record.
     package var payloadBytesMax = 2 << 20

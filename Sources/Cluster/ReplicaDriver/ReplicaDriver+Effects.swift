@@ -26,7 +26,11 @@ extension ReplicaDriver {
             var index = before.lastIndex
             for proposal in batch {
                 index = index.next
-                pending.append(Pending(index: index, term: before.term, ticket: proposal.ticket))
+                let bytes = proposal.payload.count
+                pending.append(
+                    Pending(index: index, term: before.term, ticket: proposal.ticket, bytes: bytes)
+                )
+                pendingBytes += bytes
             }
             return
         }
@@ -102,7 +106,7 @@ extension ReplicaDriver {
     }
 
     private mutating func deliver(_ entries: [Entry]) {
-        var delivered: [DeliveredEntry<Ticket>] = []
+        var delivered: [DeliveredEntry] = []
         delivered.reserveCapacity(entries.count)
         for entry in entries {
             var item = DeliveredEntry(entry: entry, ticket: takeTicket(for: entry))
@@ -127,6 +131,7 @@ extension ReplicaDriver {
             let first = pending[pendingStart]
             guard first.index <= entry.index else { return nil }
             pendingStart += 1
+            pendingBytes -= first.bytes
             defer { trimPending() }
             #if CASECLUSTER_FAULTS
             let isOwn = first.term == entry.term || DeliberateFault.answersOtherTerm.isOn
@@ -179,6 +184,6 @@ extension ReplicaDriver {
     mutating func failPending(_ failure: ReplicaFailure) {
         for item in pending[pendingStart...] { ports.failed(item.ticket, failure) }
         pending = []
-        pendingStart = 0
+        (pendingStart, pendingBytes) = (0, 0)
     }
 }

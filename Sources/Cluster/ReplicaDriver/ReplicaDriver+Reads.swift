@@ -4,7 +4,7 @@ import RaftCore
 /// A replica's pending linearizable reads. Reads are batched. For each batch, a quorum confirms
 /// that this replica still leads (a "round"). The reads then wait until the store has applied the
 /// read index.
-struct ReadQueue<Ticket: Sendable> {
+struct ReadQueue {
     struct Round {
         let context: [UInt8]
         var reads: [Read]
@@ -90,7 +90,7 @@ extension ReplicaDriver {
         gather(ReadQueue.Read(ticket: ticket, wantsIndex: true))
     }
 
-    private mutating func gather(_ read: ReadQueue<Ticket>.Read) {
+    private mutating func gather(_ read: ReadQueue.Read) {
         guard !isStopped else { return ports.failed(read.ticket, .stopping) }
         let count = reads.gathered.count
         guard count < limits.readsMax else {
@@ -151,7 +151,10 @@ extension ReplicaDriver {
         reads.round = nil
         let remote = answered.reads.filter { $0.wantsIndex }.map { $0.ticket }
         if !remote.isEmpty { ports.readIndexKnown(remote, state.index) }
-        let own = answered.reads.filter { !$0.wantsIndex }.map { $0.ticket }
+        let own = answered.reads.filter { !$0.wantsIndex }.map { $0.ticket }.filter {
+            guard case .read(_, let fromMemory?) = $0 else { return true }
+            return !fromMemory(state.index)
+        }
         #if CASECLUSTER_FAULTS
         if DeliberateFault.readsBeforeApplied.isOn { return ports.readable(own) }
         #endif

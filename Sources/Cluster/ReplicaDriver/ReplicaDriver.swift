@@ -9,17 +9,15 @@ import RaftCore
 ///
 /// The driver has no NIO dependency, threads or clock, so the server and the simulator run the same
 /// code. It is not thread-safe. The server confines it to one event loop.
-package struct ReplicaDriver<Ports: ReplicaPorts> {
-    /// See `ReplicaPorts.Ticket`.
-    package typealias Ticket = Ports.Ticket
-
+package struct ReplicaDriver {
     struct Pending {
         let index: LogIndex
         let term: Term
         let ticket: Ticket
+        var bytes = 0
     }
 
-    let ports: Ports
+    let ports: any ReplicaPorts
     let limits: DriverLimits
     let group: GroupID
     let id: NodeID
@@ -28,10 +26,11 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     /// Uncommitted proposals of the current term, sorted by index.
     var pending: [Pending] = []
     var pendingStart = 0
+    var pendingBytes = 0
     /// Proposals batched since the last `flush`.
     var proposals: [(payload: [UInt8], ticket: Ticket)] = []
     var proposalBytes = 0
-    var reads = ReadQueue<Ticket>()
+    var reads = ReadQueue()
     var applied: LogIndex
     var inStore = 0
     var leadership = Leadership(term: .zero, leader: nil, isReady: false)
@@ -91,7 +90,7 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
         hardState: HardState,
         applied: LogIndex,
         limits: DriverLimits,
-        ports: Ports
+        ports: any ReplicaPorts
     ) throws(RaftError) {
         raft = try RaftCore(
             configuration: settings,
@@ -118,8 +117,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
     ///
     /// Uses multiplicative hashing (Knuth, TAOCP 3, 6.4). The IDs of one node's groups are usually
     /// evenly spaced, so a plain modulo could put many of them into the same slot.
-    private static func returnTurn(of group: GroupID) -> Int {
-        Int(group.rawValue &* 2_654_435_769 >> 28)
+    static func returnTurn(of group: GroupID) -> Int {
+        Int((group.rawValue &* 2_654_435_769) >> 28)
     }
 
     // MARK: Inputs
@@ -137,7 +136,8 @@ package struct ReplicaDriver<Ports: ReplicaPorts> {
             return .tooLarge(bytes: payload.count, limit: limits.payloadBytesMax)
         }
         let inFlight = proposalsInFlight
-        let fits = proposals.isEmpty || proposalBytes + payload.count <= limits.proposalBytesMax
+        let bytes = proposalBytes + pendingBytes
+        let fits = bytes == 0 || bytes + payload.count <= limits.proposalBytesMax
         guard inFlight < limits.proposalsMax, fits else {
             return .overloaded(inFlight: inFlight, limit: limits.proposalsMax)
         }

@@ -32,7 +32,7 @@ package struct ReplicaWrite: Sendable {
 
 /// A committed entry for the store to apply, with the ticket of any local caller that waits for the
 /// result.
-package struct DeliveredEntry<Ticket: Sendable>: Sendable {
+package struct DeliveredEntry: Sendable {
     package var entry: Entry
     /// Identifies the caller that waits for the result. Set only if this node proposed the entry as
     /// leader.
@@ -44,10 +44,7 @@ package struct DeliveredEntry<Ticket: Sendable>: Sendable {
 ///
 /// Every method must return immediately. Results are reported later, through the driver method
 /// named in each comment. Calls to `write` and `apply` must complete in order.
-package protocol ReplicaPorts<Ticket> {
-    /// Identifies the caller that waits for a proposal or a read.
-    associatedtype Ticket: Sendable
-
+package protocol ReplicaPorts: AnyObject, Sendable {
     /// Makes the write durable. If `needsReceipt` is true, call `persisted` when done.
     ///
     /// A write with a snapshot needs two more steps before `persisted` is called. First, the log
@@ -57,7 +54,7 @@ package protocol ReplicaPorts<Ticket> {
 
     /// Applies the entries and sends the results to any waiting callers. Call the driver's
     /// `applied` once the store's readers can see the changes, which may be later.
-    func apply(_ entries: [DeliveredEntry<Ticket>])
+    func apply(_ entries: [DeliveredEntry])
 
     /// Signals that a reader is waiting for `index`, so the store should make it visible without
     /// delay.

@@ -13,14 +13,13 @@ extension ShardWriter {
         _ index: LogIndex
     ) throws(StoreError) -> AppliedResult.Outcome {
         let (digest, hash, time) = (scope.digest, scope.requestHash, memory.state.shardTime)
-        switch try keys.lookUp(digest, requestHash: hash) {
+        switch try lookUp(digest, hash, isContact: false) {
         case .remembered(let result): return .answered(result, remembered: true)
         case .otherContent: return .answered(.refused(.keyReused), remembered: false)
         case .unknown: break
         }
         let result = try execute(command, at: time)
-        try keys.remember(result, digest: digest, requestHash: hash, at: time, index: index)
-        if memory.oldestKey == nil { memory.oldestKey = time }
+        try remember(result, digest, hash, isContact: false, index)
         return .answered(result, remembered: false)
     }
 

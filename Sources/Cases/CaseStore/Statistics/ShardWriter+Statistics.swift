@@ -14,9 +14,20 @@ extension ShardWriter {
     /// Flushes the statistics that were deferred until commit.
     func writeStatistics() throws(StoreError) {
         guard !memory.statistics.isEmpty else { return }
-        let (table, marks) = (StatisticsTable(sql: sql), memory.statisticsMarks)
+        let (rows, marks) = (memory.statistics, memory.statisticsMarks)
+        memory.statistics = [:]
+        try writeRows { tables throws(StoreError) in
+            try Self.write(rows, marks, to: StatisticsTable(sql: tables.sql))
+        }
+    }
+
+    private static func write(
+        _ rows: [StatisticsKey: CaseStatistics],
+        _ marks: StatisticsMarks?,
+        to table: StatisticsTable
+    ) throws(StoreError) {
         var sums = Sums(repeating: [:], count: StatisticsLevel.sums.count)
-        for (key, more) in memory.statistics.sorted(by: { $0.key < $1.key }) {
+        for (key, more) in rows.sorted(by: { $0.key < $1.key }) {
             if let marks, key.quarter < marks.keptFrom { continue }
             let level: StatisticsLevel = key.tag.isEmpty ? .quarters : .quartersOfTags
             try table.add(more, key, at: level, inVersion4: marks == nil)
@@ -25,16 +36,21 @@ extension ShardWriter {
             complete.addArrivals(quarter: key.quarter)
             Self.add(complete, key, to: &sums)
         }
-        memory.statistics = [:]
-        try write(sums)
+        try write(sums, to: table)
+    }
+
+    /// Returns the first quarter of the hour of `time`, if earlier hours lack their sums.
+    func hourToSum(at time: Timestamp) -> Int64? {
+        let quarter = time.rawValue / StatisticsKey.quarterMilliseconds
+        let hour = quarter - quarter % StatisticsLevel.hour
+        return memory.statisticsMarks?.summedUntil ?? .max < hour ? hour : nil
     }
 
     /// Adds finished hours to the sums. It runs once per log entry and uses the log's timestamps, so
     /// all replicas have the same sums however they batch the entries.
     func sumStatistics() throws(StoreError) {
-        let quarter = memory.state.shardTime.rawValue / StatisticsKey.quarterMilliseconds
-        let hour = quarter - quarter % StatisticsLevel.hour
-        guard var marks = memory.statisticsMarks, marks.summedUntil < hour else { return }
+        guard let hour = hourToSum(at: memory.state.shardTime), var marks = memory.statisticsMarks
+        else { return }
         try writeStatistics()
         let select = """
             SELECT quarter FROM figures WHERE quarter >= ? AND quarter < ?
@@ -55,7 +71,7 @@ extension ShardWriter {
                 return true
             }
         }
-        try write(sums)
+        try Self.write(sums, to: StatisticsTable(sql: sql))
         marks.summedUntil = quarters.upperBound + 1
         try marks.save(sql)
         memory.statisticsMarks = marks
@@ -85,10 +101,10 @@ extension ShardWriter {
         }
     }
 
-    private func write(_ sums: Sums) throws(StoreError) {
+    private static func write(_ sums: Sums, to table: StatisticsTable) throws(StoreError) {
         for (level, rows) in zip(StatisticsLevel.sums, sums) {
             for (key, more) in rows.sorted(by: { $0.key < $1.key }) {
-                try StatisticsTable(sql: sql).add(more, key, at: level)
+                try table.add(more, key, at: level)
             }
         }
     }

@@ -7,7 +7,20 @@ import ReplicaStore
 struct ChangeTable {
     let sql: SQLConnection
 
-    func append(_ step: CaseStep, at position: UInt64) throws(StoreError) {
+    /// The part of a `CaseStep` that its row needs. The rest can be freed while the row waits.
+    struct Change {
+        fileprivate let position: UInt64, at: Timestamp, id: CaseID, lastEntry: UInt64
+        fileprivate let row: ChangeRow, moves: Bool, raws: [RawMessage]
+
+        init(_ step: CaseStep, at position: UInt64) {
+            (self.position, at) = (position, step.audit.at)
+            (id, lastEntry) = (step.record.id, step.record.entryCount)
+            (row, raws) = (step.row, step.raws)
+            moves = step.audit.version == 1 || step.audit.before != nil
+        }
+    }
+
+    func append(_ change: Change) throws(StoreError) {
         // Every command runs this statement. Binding by hand saves 0.3 µs of 1.4.
         let insert = try sql.statement(
             """
@@ -15,20 +28,20 @@ struct ChangeTable {
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """
         )
-        insert.bind(1, position)
-        insert.bind(2, step.audit.at)
-        insert.bind(3, step.record.id)
-        insert.bind(4, step.record.entryCount)
-        insert.bind(5, step.row.head)
-        insert.bind(6, step.row.names)
-        insert.bind(7, step.row.salt)
-        insert.bind(8, step.row.publicContents)
-        insert.bind(9, step.row.staffContents)
-        insert.bind(10, Int64(step.audit.version == 1 || step.audit.before != nil ? 1 : 0))
+        insert.bind(1, change.position)
+        insert.bind(2, change.at)
+        insert.bind(3, change.id)
+        insert.bind(4, change.lastEntry)
+        insert.bind(5, change.row.head)
+        insert.bind(6, change.row.names)
+        insert.bind(7, change.row.salt)
+        insert.bind(8, change.row.publicContents)
+        insert.bind(9, change.row.staffContents)
+        insert.bind(10, Int64(change.moves ? 1 : 0))
         try insert.run()
-        for raw in step.raws {
+        for raw in change.raws {
             let insert = "INSERT OR IGNORE INTO raw (case_id, digest, message) VALUES (?, ?, ?)"
-            try sql.run(insert, step.record.id, raw.digest.bytes, raw.bytes)
+            try sql.run(insert, change.id, raw.digest.bytes, raw.bytes)
         }
     }
 

@@ -55,6 +55,11 @@ struct KeyTable {
         try insert.run()
     }
 
+    /// Returns the first 8 bytes of up to `limit` digests.
+    func prefixes(limit: Int) throws(StoreError) -> [UInt64] {
+        try sql.all("SELECT prefix FROM \(name) LIMIT ?", limit) { $0.bits(0) }
+    }
+
     /// Returns the creation time of the oldest row.
     func oldest() throws(StoreError) -> Timestamp? {
         try sql.first("SELECT at FROM \(name) ORDER BY seq LIMIT 1") { $0.instant(0) }

@@ -72,7 +72,6 @@ struct TimerTable {
         with new: [CaseTimer],
         of id: CaseID
     ) throws(StoreError) {
-        guard old != new else { return }
         for timer in old { try remove(timer, of: id) }
         for timer in new { try add(timer, of: id) }
     }

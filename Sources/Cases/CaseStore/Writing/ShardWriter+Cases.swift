@@ -13,13 +13,8 @@ extension ShardWriter {
         _ index: LogIndex,
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> AppliedResult.Outcome {
-        // An incoming mail, chat or call may be delivered again weeks later, so its idempotency key
-        // goes in `contactKeys`, where it never expires. `scope.isContact` detects such a message
-        // when the actor is the customer instead of the intake channel.
-        let isContact = command.actor.role == .intake || scope.isContact
-        let table = isContact ? contactKeys : keys
-        let digest = scope.digest
-        switch try table.lookUp(digest, requestHash: scope.requestHash) {
+        let (digest, isContact) = (scope.digest, Self.isContact(command, scope))
+        switch try lookUp(digest, scope.requestHash, isContact: isContact) {
         case .remembered(let result): return .answered(result, remembered: true)
         case .otherContent: return .answered(.refused(.keyReused), remembered: false)
         case .unknown: break
@@ -35,7 +30,6 @@ extension ShardWriter {
                 remembered: false
             )
         }
-        let time = memory.state.shardTime
         let result: ShardResult
         switch try execute(command, &changes) {
         case .success(let receipt): result = .accepted(receipt)
@@ -44,14 +38,7 @@ extension ShardWriter {
         case .failure(let refusal):
             result = .refused(refusal)
         }
-        try table.remember(
-            result,
-            digest: digest,
-            requestHash: scope.requestHash,
-            at: time,
-            index: index
-        )
-        if !isContact, memory.oldestKey == nil { memory.oldestKey = time }
+        try remember(result, digest, scope.requestHash, isContact: isContact, index)
         return .answered(result, remembered: false)
     }
 
@@ -209,13 +196,16 @@ extension ShardWriter {
         )
         let count = stored?.record.entryCount ?? 0
         memory.state.feedPosition += 1
-        try history.append(step, at: memory.state.feedPosition)
+        let change = ChangeTable.Change(step, at: memory.state.feedPosition)
+        try writeRows { tables throws(StoreError) in try tables.history.append(change) }
         if memory.oldestFeedItem == nil { memory.oldestFeedItem = step.audit.at }
         // Record which files the case uses. A new case may have attachments even if the command
         // lists no files: a split copies them from another case.
         if !command.files.isEmpty || stored == nil {
             for file in step.events.flatMap({ $0.interaction?.attachments ?? [] }) {
-                try files?.use(file, in: step.record.id, at: step.audit.at)
+                try writeRows { tables throws(StoreError) in
+                    try tables.files?.use(file, in: step.record.id, at: step.audit.at)
+                }
             }
         }
         if command.mail != nil || step.record.isSample {
@@ -235,7 +225,9 @@ extension ShardWriter {
             memory.statistics[key, default: CaseStatistics()].add(more)
         }
         if step.record.assistance != nil || stored?.record.assistance != nil {
-            try AssistanceTable(sql: sql).update(step.record, over: stored?.record)
+            try writeRows { tables throws(StoreError) in
+                try AssistanceTable(sql: tables.sql).update(step.record, over: stored?.record)
+            }
         }
         let changed = StoredCase(record: step.record, isArchived: stored?.isArchived ?? false)
         try save(changed, over: stored)
@@ -252,29 +244,33 @@ extension ShardWriter {
     }
 
     func load(_ id: CaseID) throws(StoreError) -> StoredCase? {
-        if let known = cache.find(id) ?? unwritten.find(id) { return known }
+        if let known = busyCase(id) { return known }
         return try CaseTable.load(id, sql)
     }
 
     func save(_ stored: StoredCase, over old: StoredCase?) throws(StoreError) {
-        // Write timers immediately, although case rows are buffered until the commit. Firing a
-        // timer also changes the timer table, so with buffering the order of the writes would
-        // depend on when the commit happens. Replicas commit at different times, so they would
-        // diverge.
-        try timers.replace(
-            old?.record.timers ?? [],
-            with: stored.record.timers,
-            of: stored.record.id
-        )
+        // Write timers in the order of their commands, although case rows are buffered until the
+        // commit. Firing a timer also changes the timer table, and replicas commit at different
+        // times, so they would diverge.
+        let (id, before, after) = (stored.record.id, old?.record.timers ?? [], stored.record.timers)
+        if before != after {
+            try writeRows { tables throws(StoreError) in
+                try tables.timers.replace(before, with: after, of: id)
+            }
+        }
         guard let old else {
-            try cases.insert(stored)
+            try writeRows { tables throws(StoreError) in try tables.cases.insert(stored) }
             return cache.insert(stored)
         }
         if stored.record.status == .archived, !stored.isArchived {
             return try archive(stored)
         }
         cache.insert(stored)
-        guard !stored.isArchived else { return try cases.update(stored, over: old) }
+        guard !stored.isArchived else {
+            return try writeRows { tables throws(StoreError) in
+                try tables.cases.update(stored, over: old)
+            }
+        }
         unwritten.keep(stored, over: old)
         if unwritten.isFull { try writeCases() }
     }
@@ -282,7 +278,7 @@ extension ShardWriter {
     private func archive(_ stored: StoredCase) throws(StoreError) {
         unwritten.drop(stored.record.id)
         let archived = StoredCase(record: stored.record, isArchived: true)
-        try cases.archive(archived)
+        try writeRows { tables throws(StoreError) in try tables.cases.archive(archived) }
         cache.insert(archived)
     }
 

@@ -20,18 +20,17 @@ extension ShardWriter {
             number += 1
             guard let mail = event.outgoingMail?.mail else { continue }
             for copy in 0...UInt32(mail.allCopies.count) {
-                try deliveries.save(
-                    Delivery(
-                        caseID: step.record.id,
-                        entry: number,
-                        copy: copy,
-                        nextAt: copy == 0 ? now : now + StoreLimits.copyDelay,
-                        since: now,
-                        tries: 0,
-                        isAwaited: isAwaited && copy == 0,
-                        problem: ""
-                    )
+                let delivery = Delivery(
+                    caseID: step.record.id,
+                    entry: number,
+                    copy: copy,
+                    nextAt: copy == 0 ? now : now + StoreLimits.copyDelay,
+                    since: now,
+                    tries: 0,
+                    isAwaited: isAwaited && copy == 0,
+                    problem: ""
                 )
+                try writeRows { tables throws(StoreError) in try tables.deliveries.save(delivery) }
             }
             memory.state.nextDeliveryAt = min(memory.state.nextDeliveryAt ?? now, now)
         }

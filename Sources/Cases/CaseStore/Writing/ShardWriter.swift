@@ -30,11 +30,10 @@ package struct AppliedResult: Hashable, Sendable {
     package var dueAt: Timestamp? { nextDueAt ?? changes.compactMap(\.dueAt).min() }
 }
 
-/// Applies entries on the writer connection, inside the caller's open transaction.
+/// Applies entries: on the write connection, inside the caller's open transaction, or in memory.
 ///
-/// All state kept between batches is in the value `memory`. After a rollback, the caller restores
-/// the old value so that memory and file agree again. Deferred row writes are in `unwritten`, which
-/// a rollback discards.
+/// All state kept between batches is in the value `memory`. After a rollback, `undo` restores the
+/// value that the file has, and discards the caches and the rows that were not written yet.
 final class ShardWriter {
     /// The writer's in-memory state.
     struct Memory {
@@ -61,20 +60,29 @@ final class ShardWriter {
     var memory: Memory
     /// The newest cluster version that this program supports.
     let versionKnown: ClusterVersion
-    let sql: SQLConnection
-    private(set) var cases: CaseTable
+    /// The value of `memory` when the last committed transaction was sealed.
+    var written: Memory
     var cache = RecordCache()
     var unwritten = UnwrittenCases()
-    let keys: KeyTable
-    let contactKeys: KeyTable
-    var claims: ClaimTable { ClaimTable(sql: sql) }
-    var timers: TimerTable { TimerTable(sql: sql) }
-    var deliveries: DeliveryTable { DeliveryTable(sql: sql) }
-    var history: ChangeTable { ChangeTable(sql: sql) }
-    var files: FileTable? {
-        guard memory.state.version >= 3 else { return nil }
-        return FileTable(sql: sql, uploads: memory.state.version >= 5 ? UploadTable(sql: sql) : nil)
+    /// The rows of commands that were applied in memory, in order.
+    var deferred: [ShardTables.Write] = []
+    /// Covers the table `keys` and its deferred rows. Nil until a command has needed it.
+    var keyFilter: KeyFilter?
+    /// True while the writer runs without the connection, which another thread may be using.
+    var isInMemory = false
+    private var connectedTables: ShardTables
+
+    var tables: ShardTables {
+        precondition(!isInMemory, "a command that is applied in memory has touched the file")
+        return connectedTables
     }
+    var sql: SQLConnection { tables.sql }
+    var cases: CaseTable { tables.cases }
+    var claims: ClaimTable { ClaimTable(sql: sql) }
+    var timers: TimerTable { tables.timers }
+    var deliveries: DeliveryTable { tables.deliveries }
+    var history: ChangeTable { tables.history }
+    var files: FileTable? { tables.files }
 
     init(
         _ db: Database,
@@ -83,22 +91,21 @@ final class ShardWriter {
         retention: StoreRetention,
         versionKnown: ClusterVersion
     ) throws(StoreError) {
-        sql = SQLConnection(db, isLongLived: true)
+        let sql = SQLConnection(db, isLongLived: true)
         self.versionKnown = versionKnown
         self.shard = shard
         self.retention = retention
-        cases = CaseTable(sql, version: state.version)
-        keys = KeyTable(sql, name: "keys")
-        contactKeys = KeyTable(sql, name: "contact_keys")
+        connectedTables = ShardTables(sql, version: state.version)
         var state = state
         state.nextDeliveryAt = try DeliveryTable(sql: sql).first()
         memory = Memory(
             state: state,
             gone: try RemovedPrincipals(sql: sql).load(),
-            oldestKey: try keys.oldest(),
+            oldestKey: try connectedTables.keys.oldest(),
             oldestFeedItem: try ChangeTable(sql: sql).time(after: state.feedFloor)
         )
         if state.version >= 5 { memory.statisticsMarks = try StatisticsMarks(loading: sql) }
+        written = memory
     }
 
     /// Applies a batch. Entries that were already applied are skipped; the rest must follow without
@@ -106,11 +113,7 @@ final class ShardWriter {
     func apply(_ batch: [Entry]) throws(StoreError) -> [AppliedResult] {
         var results: [AppliedResult] = []
         results.reserveCapacity(batch.count)
-        // Rebuild the SQL statements if they were prepared for another cluster version. This
-        // happens when a transaction that raised the version is rolled back.
-        if cases.version != memory.state.version {
-            cases = CaseTable(sql, version: memory.state.version)
-        }
+        for write in takeDeferred() { try write(tables) }
         let before = memory.state.appliedIndex
         for entry in batch {
             guard entry.index > memory.state.appliedIndex else {
@@ -123,20 +126,20 @@ final class ShardWriter {
             guard entry.index == expected else {
                 throw .gap(expected: expected, got: entry.index)
             }
-            results.append(try apply(entry))
+            results.append(try apply(entry, entry.command == nil ? nil : decode(entry)))
         }
         assert(memory.state.appliedIndex >= before, "the applied index never falls")
         return results
     }
 
-    private func apply(_ entry: Entry) throws(StoreError) -> AppliedResult {
+    func apply(_ entry: Entry, _ stamped: StampedShardCommand?) throws(StoreError) -> AppliedResult
+    {
         assert(entry.term >= memory.state.appliedTerm, "terms never fall along a log")
         memory.state.appliedIndex = entry.index
         memory.state.appliedTerm = entry.term
         if let configuration = entry.configuration { memory.state.configuration = configuration }
         var result = AppliedResult(index: entry.index, outcome: .noOperation, changes: [])
-        guard entry.command != nil else { return result }
-        let stamped = try decode(entry)
+        guard let stamped else { return result }
         if entry.payload.count > CaseLimits.textBytesMax { memory.hasFiles = true }
         memory.state.shardTime = max(memory.state.shardTime, stamped.at)
         try expireKeys()
@@ -195,43 +198,37 @@ final class ShardWriter {
         if memory.state.version < 5, version >= 5 { try TagTable(sql: sql).fill() }
         if version >= 5 { memory.statisticsMarks = try StatisticsMarks(loading: sql) }
         memory.state.version = version
-        cases = CaseTable(sql, version: version)
+        connectedTables = ShardTables(sql, version: version)
     }
 
-    /// Flushes the writes deferred until commit: case rows, statistics, and the shard's state with
-    /// the applied index.
-    /// - Parameter before: the in-memory state at the start of the transaction.
-    /// - Throws: if a write fails. The caller must roll back the transaction.
-    func flush(since before: Memory) throws(StoreError) {
-        try writeCases()
-        try writeCounts()
-        guard memory.state.appliedIndex > before.state.appliedIndex else { return }
-        var state = memory.state
-        #if CASECLUSTER_FAULTS
-        if DeliberateFault.storesAppliedIndexLate.isOn {
-            state.appliedIndex = before.state.appliedIndex
-        }
-        #endif
-        try StateTable(sql: sql).save(state, shard: shard)
-    }
-
-    private func writeCounts() throws(StoreError) {
+    /// Flushes the statistics and the counts of cases.
+    func writeCounts() throws(StoreError) {
         try writeStatistics()
-        let tallies = TallyTable(sql: sql)
-        for key in memory.tallies.keys.sorted() { try tallies.add(memory.tallies[key] ?? 0, key) }
+        try writeRows { [tallies = memory.tallies] tables throws(StoreError) in
+            for (key, change) in tallies.sorted(by: { $0.key < $1.key }) {
+                try TallyTable(sql: tables.sql).add(change, key)
+            }
+        }
         memory.tallies = [:]
     }
 
     /// Flushes the deferred case rows.
     func writeCases() throws(StoreError) {
-        for row in unwritten.takeAll() { try cases.update(row.stored, over: row.old) }
+        try writeRows { [rows = unwritten.takeAll()] tables throws(StoreError) in
+            for row in rows { try tables.cases.update(row.stored, over: row.old) }
+        }
     }
 
-    /// Restores the in-memory state and clears the caches after a rollback.
-    func restore(_ memory: Memory) {
-        self.memory = memory
+    /// Returns to the state of the file after a rollback.
+    func undo() {
+        memory = written
+        (memory.hasErased, memory.hasFiles) = (false, false)
         cache.forget()
         unwritten.forget()
+        deferred = []
+        // The filter may have been built after keys had expired that are now back.
+        keyFilter = nil
+        connectedTables = ShardTables(sql, version: memory.state.version)
     }
 
     private func decode(_ entry: Entry) throws(StoreError) -> StampedShardCommand {
@@ -245,13 +242,27 @@ final class ShardWriter {
     /// Removes up to `keyPageMax` expired idempotency keys. It runs once per log entry and uses the
     /// log's timestamps, so all replicas remove the same keys however they batch the entries.
     private func expireKeys() throws(StoreError) {
-        guard let oldest = memory.oldestKey else { return }
         let time = memory.state.shardTime
-        let lifetime = memory.state.retention?.keys ?? retention.keyLifetime
-        guard oldest + lifetime + retention.keySlack <= time else { return }
-        let span = TimeSpan(milliseconds: -lifetime.milliseconds)
-        try keys.expire(through: time + span, limit: retention.keyPageMax)
-        memory.oldestKey = try keys.oldest()
+        guard hasExpiredKeys(at: time) else { return }
+        let span = TimeSpan(milliseconds: -keyLifetime.milliseconds)
+        try tables.keys.expire(through: time + span, limit: retention.keyPageMax)
+        memory.oldestKey = try tables.keys.oldest()
+    }
+
+    private var keyLifetime: TimeSpan { memory.state.retention?.keys ?? retention.keyLifetime }
+    private var feedLifetime: TimeSpan { memory.state.retention?.feed ?? retention.feedLifetime }
+
+    func hasExpiredKeys(at time: Timestamp) -> Bool {
+        memory.oldestKey.map { $0 + keyLifetime + retention.keySlack <= time } ?? false
+    }
+
+    func hasExpiredFeed(at time: Timestamp) -> Bool {
+        (memory.oldestFeedItem ?? time) + feedLifetime + retention.feedSlack <= time
+    }
+
+    func isFeedFull(adding more: UInt64) -> Bool {
+        memory.state.feedPosition - memory.state.feedFloor + more
+            >= retention.feedRowsMax + retention.feedPageMax
     }
 
     /// Drops expired items from the change feed by advancing `feedFloor`. Also drops the oldest
@@ -259,14 +270,13 @@ final class ShardWriter {
     /// over.
     private func trimFeed() throws(StoreError) {
         let count = memory.state.feedPosition - memory.state.feedFloor
-        guard count > 0, let oldest = memory.oldestFeedItem else { return }
+        guard count > 0, memory.oldestFeedItem != nil else { return }
         let (floor, time) = (memory.state.feedFloor, memory.state.shardTime)
-        let lifetime = memory.state.retention?.feed ?? retention.feedLifetime
         let end: UInt64
-        if count >= retention.feedRowsMax + retention.feedPageMax {
+        if isFeedFull(adding: 0) {
             end = floor + retention.feedPageMax
-        } else if oldest + lifetime + retention.feedSlack <= time {
-            let expired = time + TimeSpan(milliseconds: -lifetime.milliseconds)
+        } else if hasExpiredFeed(at: time) {
+            let expired = time + TimeSpan(milliseconds: -feedLifetime.milliseconds)
             end = try history.last(through: expired, after: floor, limit: retention.feedPageMax)
         } else {
             return

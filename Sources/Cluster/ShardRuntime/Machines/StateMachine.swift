@@ -3,8 +3,8 @@ import RaftCore
 import ReplicaDriver
 import ReplicaStore
 
-/// The state that a replica applies its entries to. All calls except `encode` and the read-only
-/// properties run on the store's serial queue.
+/// The state that a replica applies its entries to. All calls except `encode`, `applyInMemory` and
+/// the read-only properties run on the store's serial queue.
 package protocol StateMachine: AnyObject, Sendable {
     associatedtype Command: Sendable
     associatedtype Answer: Sendable
@@ -31,7 +31,11 @@ package protocol StateMachine: AnyObject, Sendable {
     /// because no later entry may be applied.
     func apply(_ entries: [Entry]) throws -> [Answer?]
 
-    /// Atomically makes all applied entries visible to readers.
+    /// Applies the leading proposals that need no I/O, as `apply` would, and returns their results.
+    /// Runs on the replica's event loop: never during `apply`, but perhaps during `commit`.
+    func applyInMemory(_ proposals: [Proposal<Command>]) throws -> [Answer?]
+
+    /// Atomically makes the entries that were applied before this call visible to readers.
     func commit() throws
 
     /// Whether a listener is waiting for every change. If so, commits should not be deferred.
@@ -44,6 +48,15 @@ package protocol StateMachine: AnyObject, Sendable {
 
 extension StateMachine {
     package var erasedIndex: LogIndex { .zero }
+
+    package func applyInMemory(_ proposals: [Proposal<Command>]) throws -> [Answer?] { [] }
+}
+
+/// A committed entry that this replica proposed, with the command and time that its payload encodes.
+package struct Proposal<Command> {
+    package let entry: Entry
+    package let command: Command
+    package let at: Timestamp
 }
 
 /// The result of a checkpoint.

@@ -40,6 +40,10 @@ package final class ReplicaMeters: Sendable {
         "casecluster_entries_applied_total",
         "Log entries that this node's stores have applied."
     )
+    package let appliedInMemory = Counter(
+        "casecluster_entries_applied_in_memory_total",
+        "Commands that this node answered from memory, before their rows were written."
+    )
     package let logSync = Histogram(
         "casecluster_log_sync_seconds",
         "Seconds that a sync (fdatasync) of the replication log took."
@@ -51,7 +55,16 @@ package final class ReplicaMeters: Sendable {
 
     package init(_ metrics: MetricRegistry = MetricRegistry()) {
         metrics.register(leadershipChanges, snapshotsInstalled, snapshotsSent)
-        metrics.register(proposed, failed, commit, apply, applied, logSync, logWrite)
+        metrics.register(
+            proposed,
+            failed,
+            commit,
+            apply,
+            applied,
+            appliedInMemory,
+            logSync,
+            logWrite
+        )
     }
 
     /// Returns an observer that times log writes and syncs. It must be called only on the log's

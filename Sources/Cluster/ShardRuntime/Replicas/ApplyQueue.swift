@@ -5,9 +5,9 @@ import ReplicaDriver
 /// transaction.
 ///
 /// The aim is large transactions, which are cheaper because they write each database page only
-/// once. A leader applies entries immediately, because callers wait for results, but keeps its
-/// transaction open across several batches. A follower collects entries for a while and applies
-/// them in one transaction. Both commit earlier if a read needs the rows.
+/// once. A leader applies entries immediately, in memory if it can, because callers wait for
+/// results. Its transaction stays open across several batches. A follower collects entries for a
+/// while and applies them in one transaction. Both commit earlier if a read needs the rows.
 ///
 /// Measurements: with four case comments per transaction, a leader writes five pages per comment.
 /// With forty, it writes two. The index of idempotency keys benefits only from the largest
@@ -15,7 +15,7 @@ import ReplicaDriver
 /// three fully loaded nodes used 9% less CPU per comment than with 250 ms and 256 entries.
 ///
 /// This type does no I/O. Its owner must call `mustSchedule` after each change.
-package struct ApplyQueue<Ticket: Sendable> {
+package struct ApplyQueue {
     /// The maximum number of log entries that may wait to be applied, or stay in an open
     /// transaction. Applying this many takes about 50 ms, which bounds the time per shard that a
     /// new leader needs to catch up.
@@ -38,7 +38,7 @@ package struct ApplyQueue<Ticket: Sendable> {
         /// The applied entries, kept so that they can be applied again after a rollback. Their
         /// reply callbacks (tickets) have been removed, because the callers already have their
         /// results.
-        package var entries: [DeliveredEntry<Ticket>] = []
+        package var entries: [DeliveredEntry] = []
         /// The number of entries in the transaction whose result a caller was waiting for.
         var tickets = 0
         package var bytes = 0
@@ -51,11 +51,13 @@ package struct ApplyQueue<Ticket: Sendable> {
     /// Whether entries may be deferred for batching. If false, they are applied and committed
     /// immediately.
     let mayDefer: Bool
-    package private(set) var entries: [DeliveredEntry<Ticket>] = []
+    package private(set) var entries: [DeliveredEntry] = []
     private var bytes = 0
     package private(set) var open = Open()
     /// True while an apply task is queued, running, or waiting to retry after a full disk.
     private var isScheduled = false
+    /// True while the store's thread applies a batch that it has taken.
+    private var isApplying = false
     /// The highest index that a reader is waiting for.
     private var awaited = LogIndex.zero
     /// Ticks since the oldest element of `entries` arrived.
@@ -87,7 +89,14 @@ package struct ApplyQueue<Ticket: Sendable> {
         ticketsMax = max(1, inFlightMax / 4)
     }
 
-    package mutating func add(_ delivered: [DeliveredEntry<Ticket>]) {
+    /// Whether the next entries may be applied in memory. None may overtake an earlier one. If the
+    /// store's thread is a whole transaction behind, they wait for it, which slows the callers down.
+    var mayApplyInMemory: Bool {
+        mayDefer && entries.isEmpty && !isApplying && !isFull && !isFailed && !isRetired
+            && open.tickets / 2 < ticketsMax
+    }
+
+    package mutating func add(_ delivered: [DeliveredEntry]) {
         entries.append(contentsOf: delivered)
         for index in delivered.indices {
             let entry = delivered[index].entry
@@ -106,6 +115,9 @@ package struct ApplyQueue<Ticket: Sendable> {
         guard self.ticks >= ticks, let last = entries.last ?? open.entries.last else { return }
         applyPromptly(through: last.entry.index)
     }
+
+    /// True if readers see every entry.
+    var isIdle: Bool { entries.isEmpty && ticksTaken == nil }
 
     /// Ages the pending entries by one tick.
     package mutating func tick() {
@@ -156,14 +168,15 @@ package struct ApplyQueue<Ticket: Sendable> {
     }
 
     /// Removes and returns all queued entries, and clears `isScheduled`.
-    mutating func takeAll() -> [DeliveredEntry<Ticket>] {
+    mutating func takeAll() -> [DeliveredEntry] {
         isScheduled = false
         return drain()
     }
 
     /// Removes and returns the next chunk to apply. The caller must call `taskEnded` when it has
     /// finished.
-    mutating func takeSome() -> [DeliveredEntry<Ticket>] {
+    mutating func takeSome() -> [DeliveredEntry] {
+        isApplying = !entries.isEmpty
         guard entries.count > Self.takenMax else { return drain() }
         let taken = Array(entries[..<Self.takenMax])
         entries.removeFirst(Self.takenMax)
@@ -183,7 +196,7 @@ package struct ApplyQueue<Ticket: Sendable> {
         return mustSchedule(isCommitWanted: isCommitWanted)
     }
 
-    private mutating func drain() -> [DeliveredEntry<Ticket>] {
+    private mutating func drain() -> [DeliveredEntry] {
         defer { entries = [] }
         isDraining = false
         hasChange = false
@@ -195,7 +208,8 @@ package struct ApplyQueue<Ticket: Sendable> {
 
     /// Records that `batch` was applied in the open transaction. The caller must deliver the
     /// results to the waiting requests.
-    package mutating func applied(_ batch: [DeliveredEntry<Ticket>]) {
+    package mutating func applied(_ batch: [DeliveredEntry]) {
+        isApplying = false
         if !batch.isEmpty { ticksTaken = ticksTaken ?? 0 }
         open.entries.reserveCapacity(open.entries.count + batch.count)
         for index in batch.indices {
@@ -209,16 +223,28 @@ package struct ApplyQueue<Ticket: Sendable> {
     }
 
     /// Resets the open transaction after it was committed or discarded.
+    /// - Parameter index: The transaction's last entry, or nil for all. Later ones were applied in
+    ///   memory while it was written, and begin the next transaction.
     /// - Returns: The transaction's contents.
-    mutating func takeOpen() -> Open {
-        defer { open = Open() }
-        ticksTaken = nil
-        return open
+    mutating func takeOpen(through index: LogIndex? = nil) -> Open {
+        var ended = open
+        open = Open()
+        if let index, let next = ended.entries.firstIndex(where: { $0.entry.index > index }) {
+            open.entries = Array(ended.entries[next...])
+            open.tickets = open.entries.count
+            open.bytes = open.entries.reduce(0) { $0 + $1.entry.payload.count }
+            ended.entries.removeSubrange(next...)
+            ended.tickets -= open.tickets
+            ended.bytes -= open.bytes
+        }
+        ticksTaken = open.entries.isEmpty ? nil : 0
+        return ended
     }
 
     /// Requeues the entries of a rolled-back transaction, followed by the failed `batch`. The
     /// caller must schedule the retry.
-    mutating func putBack(_ batch: [DeliveredEntry<Ticket>]) {
+    mutating func putBack(_ batch: [DeliveredEntry]) {
+        isApplying = false
         let again = open.entries + batch
         for item in again {
             bytes += item.entry.payload.count

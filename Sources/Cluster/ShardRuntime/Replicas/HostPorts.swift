@@ -10,23 +10,25 @@ import Synchronization
 ///
 /// A weak reference would be slower, because Swift would move the replica's reference counts to a
 /// side table. Those counts change about thirty times per command.
-package final class ReplicaLink<Machine: StateMachine>: Sendable {
+package final class ReplicaLink: Sendable {
+    typealias Submit = @Sendable (ReplicaInput) -> Void
+
     private struct Target {
-        var host: ReplicaHost<Machine>?
+        var submit: Submit?
         var isCut = false
     }
 
     private let target = Mutex(Target())
 
-    /// The replica, or nil before it starts and after it stops.
-    package var host: ReplicaHost<Machine>? { target.withLock { $0.host } }
+    /// Passes an input to the replica. Nil before it starts and after it stops.
+    var submit: Submit? { target.withLock { $0.submit } }
 
     /// Whether the replica has stopped.
     var isCut: Bool { target.withLock { $0.isCut } }
 
     /// Stores a strong reference to the replica. Do not call it before the replica starts: the
     /// reference is cleared on stopping, so a replica that never started would leak.
-    package func connect(_ host: ReplicaHost<Machine>) { target.withLock { $0.host = host } }
+    func connect(_ submit: @escaping Submit) { target.withLock { $0.submit = submit } }
 
     package func cut() { target.withLock { $0 = Target(isCut: true) } }
 }
@@ -34,14 +36,12 @@ package final class ReplicaLink<Machine: StateMachine>: Sendable {
 /// The server's implementation of `ReplicaPorts`. It passes a replica's I/O to the log thread, the
 /// store's serial queue and the connections to other nodes.
 package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
-    package typealias Ticket = ReplicaHost<Machine>.Ticket
-
     /// The delay before the store retries after a full disk.
     static var retryMilliseconds: Int64 { 500 }
 
     /// A reference to the owning replica, which is notified when log writes are durable and when
     /// entries are applied.
-    package let link = ReplicaLink<Machine>()
+    package let link = ReplicaLink()
     private let group: GroupID
     private let node: NodeID
     private let log: LogWriter
@@ -52,7 +52,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     private let onFailure: @Sendable (any Error) -> Void
     private let meters: ReplicaMeters
     private let observer: (any ReplicaObserver)?
-    private let queue: Mutex<ApplyQueue<Ticket>>
+    private let queue: Mutex<ApplyQueue>
     package let snapshots: SnapshotTraffic
 
     package init(
@@ -82,8 +82,6 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         )
     }
 
-    private var host: ReplicaHost<Machine>? { link.host }
-
     /// Whether the store's disk is full or stalled. Committed entries then wait to be applied, and
     /// nothing new should be proposed.
     var isStoreFull: Bool { queue.withLock { $0.isFull } }
@@ -93,36 +91,69 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     package func write(_ write: ReplicaWrite) {
         observer?.wrote(write)
         var job = LogWriter.Job(write: write)
-        let host = self.host
+        let submit = link.submit
         if let snapshot = write.snapshot {
             // Install the snapshot once the log has durably recorded it. From then on, the old
             // store is obsolete.
             job.reply = { [self] receipt in
                 lane.submit { [self] in
                     guard install(snapshot) else { return }
-                    host?.installed(snapshot.id, receipt)
+                    submit?(.installed(snapshot.id, receipt))
                 }
             }
         } else if write.needsReceipt {
-            job.reply = { receipt in host?.persisted(receipt) }
+            job.reply = { receipt in submit?(.persisted(receipt)) }
         }
         log.submit(job)
     }
 
     // MARK: The store
 
-    package func apply(_ entries: [DeliveredEntry<Ticket>]) {
+    package func apply(_ entries: [DeliveredEntry]) {
         observer?.delivered(entries.map { $0.entry }, of: group)
         let now = SystemClock.monotonicNanoseconds()
+        var proposals: [Proposal<Machine.Command>] = []
         for index in entries.indices {
-            guard case .command(_, at: let began) = entries[index].ticket else { continue }
+            guard case .command(let call, let stamp, let began) = entries[index].ticket
+            else { continue }
             meters.commit.observe(nanoseconds: now - min(began, now))
+            guard proposals.count == index else { continue }
+            proposals.reserveCapacity(entries.count)
+            let command = CommandCall<Machine>.of(call).command
+            proposals.append(Proposal(entry: entries[index].entry, command: command, at: stamp))
         }
-        let mustSchedule = queue.withLock { queue in
-            queue.add(entries)
-            return queue.mustSchedule()
+        do {
+            let answers = try enqueue(entries, proposals)
+            for index in answers.indices { Self.answer(entries[index], answers[index]) }
+            let isCommitWanted = !answers.isEmpty && machine.isCommitWanted
+            if queue.withLock({ $0.mustSchedule(isCommitWanted: isCommitWanted) }) {
+                scheduleApply()
+            }
+        } catch {
+            answerUnknown(entries)
+            fail(error)
         }
-        if mustSchedule { scheduleApply() }
+    }
+
+    /// Applies the leading entries in memory, and leaves the others to the store's thread. It holds
+    /// the queue's lock, so that a commit can't include entries that the queue does not know yet.
+    /// - Returns: The results of the entries that were applied.
+    private func enqueue(
+        _ entries: [DeliveredEntry],
+        _ proposals: [Proposal<Machine.Command>]
+    ) throws -> [Machine.Answer?] {
+        try queue.withLock { queue in
+            guard !proposals.isEmpty, queue.mayApplyInMemory else {
+                queue.add(entries)
+                return []
+            }
+            let answers = try machine.applyInMemory(proposals)
+            meters.applied.add(UInt64(answers.count))
+            meters.appliedInMemory.add(UInt64(answers.count))
+            queue.applied(Array(entries[..<answers.count]))
+            queue.add(Array(entries[answers.count...]))
+            return answers
+        }
     }
 
     package func storeAwaited(through index: LogIndex) {
@@ -134,7 +165,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     }
 
     /// Applies deferred entries now if the oldest has waited at least `ticks` ticks. Thread-safe.
-    package func bringStoreUp(olderThan ticks: Int = ApplyQueue<Ticket>.staleTicksMax) {
+    package func bringStoreUp(olderThan ticks: Int = ApplyQueue.staleTicksMax) {
         let mustSchedule = queue.withLock { queue in
             queue.applyPromptly(olderThan: ticks)
             return queue.mustSchedule()
@@ -144,6 +175,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     /// Ages the deferred entries by one tick, and schedules them to be applied if they are due.
     package func tick() {
+        guard queue.withLock({ !$0.isIdle }) else { return }
         let isCommitWanted = machine.isCommitWanted
         let mustSchedule = queue.withLock { queue in
             queue.tick()
@@ -162,7 +194,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     /// Applies queued entries in the open transaction, and commits the transaction if a commit is
     /// due. Runs on the store's serial queue.
     private func applyGathered() {
-        let batch: [DeliveredEntry<Ticket>]? = queue.withLock { queue in
+        let batch: [DeliveredEntry]? = queue.withLock { queue in
             queue.isFailed || queue.isRetired ? nil : queue.takeSome()
         }
         guard let batch else { return answerUnknown(queue.withLock { $0.takeAll() }) }
@@ -187,10 +219,10 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         if queue.withLock({ $0.taskEnded(isCommitWanted: isCommitWanted) }) { scheduleApply() }
     }
 
-    private func applyBatch(_ batch: [DeliveredEntry<Ticket>]) throws {
+    private func applyBatch(_ batch: [DeliveredEntry]) throws {
         guard !batch.isEmpty else { return }
         let began = SystemClock.monotonicNanoseconds()
-        let answers = try machine.apply(batch.indices.map { batch[$0].entry })
+        let answers = try machine.apply(batch.map(\.entry))
         precondition(answers.count == batch.count, "one answer for each entry")
         meters.apply.observe(nanoseconds: SystemClock.monotonicNanoseconds() - began)
         meters.applied.add(UInt64(batch.count))
@@ -204,25 +236,27 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     private func commitIfDue() throws {
         let isCommitWanted = machine.isCommitWanted
         #if CASECLUSTER_FAULTS
-        if DeliberateFault.reportsUncommitted.isOn { reportOpen() }
+        if DeliberateFault.reportsUncommitted.isOn { reportOpen(through: nil) }
         #endif
         guard queue.withLock({ $0.mustCommit(isCommitWanted: isCommitWanted) }) else { return }
         try machine.commit()
         setFull(false)
-        reportOpen()
+        reportOpen(through: machine.applied.index)
     }
 
     /// Notifies the replica that the transaction's entries are now visible to readers.
-    private func reportOpen() {
-        let open = queue.withLock { $0.takeOpen() }
+    private func reportOpen(through index: LogIndex?) {
+        let open = queue.withLock { $0.takeOpen(through: index) }
         guard let last = open.entries.last else { return }
-        host?.applied(through: last.entry.index, tickets: open.tickets, bytes: open.bytes)
+        link.submit?(.applied(through: last.entry.index, tickets: open.tickets, bytes: open.bytes))
     }
 
-    private static func answer(_ item: DeliveredEntry<Ticket>, _ answer: Machine.Answer?) {
+    private static func answer(_ item: DeliveredEntry, _ answer: Machine.Answer?) {
         switch item.ticket {
-        case .command(let reply, _):
-            reply(answer.map { .success($0) } ?? .failure(.outcomeUnknown))
+        case .command(let call, _, _):
+            CommandCall<Machine>.of(call).reply(
+                answer.map { .success($0) } ?? .failure(.outcomeUnknown)
+            )
         case .change(let reply):
             do {
                 reply(.success(try Configuration(decoding: item.entry.configuration ?? [])))
@@ -236,7 +270,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     /// Schedules a retry after the transaction was rolled back because the disk is full or stalled.
     /// This replica should not lead until the retry succeeds.
-    private func waitForSpace(_ batch: [DeliveredEntry<Ticket>]) {
+    private func waitForSpace(_ batch: [DeliveredEntry]) {
         let isRetired = queue.withLock { queue in
             queue.putBack(batch)
             return queue.isRetired
@@ -282,7 +316,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     /// Fails the requests that wait for this batch with `.outcomeUnknown`. The entries were not
     /// applied on this node, but they are committed and may still take effect.
-    private func answerUnknown(_ batch: [DeliveredEntry<Ticket>]) {
+    private func answerUnknown(_ batch: [DeliveredEntry]) {
         for item in batch {
             if let ticket = item.ticket { failed(ticket, .outcomeUnknown) }
         }
@@ -307,7 +341,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
         // waiting readers, which must not see the old store.
         if let last = waiting.last ?? open.entries.last {
             let tickets = open.tickets + waiting.count { $0.ticket != nil }
-            host?.applied(through: last.entry.index, tickets: tickets, bytes: 0)
+            link.submit?(.applied(through: last.entry.index, tickets: tickets, bytes: 0))
         }
         return true
     }
@@ -318,21 +352,21 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     package func sendSnapshot(_ message: Message) {
         guard let id = message.snapshot?.id else { return }
-        let (host, node) = (self.host, message.to)
+        let (submit, node) = (link.submit, message.to)
         guard let path = snapshots.path(of: id) else {
-            host?.snapshotSent(id, to: node, arrived: false)
+            submit?(.snapshotSent(id, node, arrived: false))
             return
         }
         peers.sendSnapshot(message, group: group, path: path) {
-            host?.snapshotProgressed(to: node)
+            submit?(.snapshotProgressed(node))
         } reply: { arrived in
-            host?.snapshotSent(id, to: node, arrived: arrived)
+            submit?(.snapshotSent(id, node, arrived: arrived))
         }
     }
 
     package func makeSnapshot() {
-        let host = self.host
-        snapshots.make { info in host?.snapshotMade(info) }
+        let submit = link.submit
+        snapshots.make { info in submit?(.snapshotMade(info)) }
     }
 
     package func dropSnapshot(_ id: SnapshotID) { snapshots.drop(id) }
@@ -341,7 +375,7 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
 
     package func readable(_ tickets: [Ticket]) {
         for ticket in tickets {
-            if case .read(let reply) = ticket { reply(nil) }
+            if case .read(let reply, _) = ticket { reply(nil) }
         }
     }
 
@@ -354,8 +388,8 @@ package final class HostPorts<Machine: StateMachine>: ReplicaPorts, Sendable {
     package func failed(_ ticket: Ticket, _ failure: ReplicaFailure) {
         meters.failed.add(failure.reason)
         switch ticket {
-        case .command(let reply, _): reply(.failure(failure))
-        case .read(let reply): reply(failure)
+        case .command(let call, _, _): call.fail(failure)
+        case .read(let reply, _): reply(failure)
         case .readIndex(let reply): reply(.failure(failure))
         case .change(let reply): reply(.failure(failure))
         }

@@ -6,7 +6,7 @@ import Synchronization
 
 /// Store checkpoints and the log compaction that follows them.
 extension ReplicaHost {
-    func startCheckpointIfDue(_ state: inout LoopState) {
+    func startCheckpointIfDue(_ state: inout ReplicaLoopState) {
         let bytes = state.bytesSinceCheckpoint
         let hasFiles =
             LogRetention.areFiles(entries: Int(state.sinceCheckpoint), bytes: bytes)
@@ -47,7 +47,7 @@ extension ReplicaHost {
 
     /// Handles the result of a checkpoint. Compacts the log up to the store's durable index, except
     /// for entries that followers may need.
-    func finishCheckpoint(_ outcome: MachineCheckpoint, _ state: inout LoopState) {
+    func finishCheckpoint(_ outcome: MachineCheckpoint, _ state: inout ReplicaLoopState) {
         state.checkpointRuns = false
         state.isCheckpointPaused = outcome.isUnfinished
         if outcome.isUnfinished {
@@ -69,7 +69,7 @@ extension ReplicaHost {
     /// Compacts the on-disk log up to the last checkpoint. All groups share the log's segments, so
     /// even an idle group can prevent old segments from being freed. Lagging followers are still
     /// served from the in-memory log.
-    func releaseLog(_ state: inout LoopState) {
+    func releaseLog(_ state: inout ReplicaLoopState) {
         hastenCheckpoint(&state)
         guard state.lastCheckpointIndex > state.releasedIndex else { return }
         state.releasedIndex = state.lastCheckpointIndex
@@ -77,7 +77,7 @@ extension ReplicaHost {
     }
 
     /// Makes the next checkpoint due now, unless the last one could not finish.
-    func hastenCheckpoint(_ state: inout LoopState) {
+    func hastenCheckpoint(_ state: inout ReplicaLoopState) {
         guard state.sinceCheckpoint > 0, !state.isCheckpointPaused else { return }
         state.ticksSinceCheckpoint = max(state.ticksSinceCheckpoint, checkpointTicks)
     }
@@ -85,7 +85,7 @@ extension ReplicaHost {
     /// Removes erased data from the on-disk log, after a checkpoint has removed it from the store
     /// and its WAL. The in-memory log is not changed, so lagging followers can still catch up from
     /// it. They then apply the erase command too.
-    func eraseFromLog(_ outcome: MachineCheckpoint, _ state: inout LoopState) {
+    func eraseFromLog(_ outcome: MachineCheckpoint, _ state: inout ReplicaLoopState) {
         let erased = machine.erasedIndex
         guard !outcome.isUnfinished, erased > state.erasedIndex, erased <= state.lastCheckpointIndex
         else { return }

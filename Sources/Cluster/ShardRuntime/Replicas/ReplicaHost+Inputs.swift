@@ -7,8 +7,8 @@ import Synchronization
 
 /// The replica's input methods, which can be called from any thread.
 ///
-/// Each reply callback runs once. It runs on the store's thread for a result, and on the event loop
-/// for a failure. If the inbox is full, it runs on the caller's thread.
+/// Each reply callback runs once, on the store's thread or the event loop. If the inbox is full, it
+/// runs on the caller's thread.
 extension ReplicaHost {
     /// Proposes a command. A non-leader fails with `.notLeader`, which names the node to try
     /// instead. A command that is still waiting for a leader at `deadline` is not proposed.
@@ -17,12 +17,17 @@ extension ReplicaHost {
         by deadline: NIODeadline? = nil,
         reply: @escaping CommandReply
     ) {
-        submit(request: .command(command, by: deadline, reply))
+        submit(request: .command(CommandCall<Machine>(command, reply: reply), by: deadline))
     }
 
     /// Requests a linearizable read, which only a leader grants. The store may be read once `reply`
     /// receives nil.
     package func read(reply: @escaping ReadReply) { submit(request: .read(reply)) }
+
+    /// The same, unless `fromMemory` serves the read first.
+    func read(fromMemory: MemoryRead?, reply: @escaping ReadReply) {
+        submit(request: .read(reply, fromMemory))
+    }
 
     /// Requests a read index. The leader first confirms with a quorum that it still leads. A
     /// follower can pass the index to its `whenApplied` and then read linearizably.
@@ -85,33 +90,9 @@ extension ReplicaHost {
     /// event loop. After that, the replica sends nothing more to the log, the store or its peers.
     package func retire(_ reply: @escaping @Sendable () -> Void) { submit(.retire(reply)) }
 
-    // MARK: From the ports
-
-    /// Reports that the log has made a write durable.
-    func persisted(_ receipt: StorageReceipt) { submit(.persisted(receipt)) }
-
-    /// Reports that the store has applied the entries through `index`. `tickets` is the number of
-    /// waiting callers that got their results.
-    package func applied(through index: LogIndex, tickets: Int, bytes: Int) {
-        submit(.applied(through: index, tickets: tickets, bytes: bytes))
-    }
-
-    /// Reports that a snapshot has replaced the store.
-    package func installed(_ id: SnapshotID, _ receipt: StorageReceipt) {
-        submit(.installed(id, receipt))
-    }
-
-    package func snapshotMade(_ info: SnapshotInfo?) { submit(.snapshotMade(info)) }
-
-    func snapshotProgressed(to node: NodeID) { submit(.snapshotProgressed(node)) }
-
-    func snapshotSent(_ id: SnapshotID, to node: NodeID, arrived: Bool) {
-        submit(.snapshotSent(id, node, arrived: arrived))
-    }
-
     // MARK: The inbox
 
-    private func submit(request: Request) {
+    private func submit(request: ReplicaRequest) {
         let count = inbox.withLock { inbox in
             defer { inbox.requests = min(inbox.requests + 1, Self.inboxMax) }
             return inbox.requests
@@ -123,7 +104,7 @@ extension ReplicaHost {
         submit(.request(request))
     }
 
-    package func submit(_ input: Input) {
+    package func submit(_ input: ReplicaInput) {
         let mustSchedule = inbox.withLock { inbox in
             inbox.inputs.append(input)
             defer { inbox.isScheduled = true }

@@ -22,9 +22,8 @@ extension ReplicaHost {
         drain(inputs, &cell.state)
     }
 
-    private func drain(_ inputs: [Input], _ state: inout LoopState) {
-        for index in inputs.indices {
-            let input = inputs[index]
+    private func drain(_ inputs: [ReplicaInput], _ state: inout ReplicaLoopState) {
+        for input in inputs {
             if state.isRetired { pass(input, state) } else { take(input, &state) }
         }
         guard !state.isRetired else { return }
@@ -35,7 +34,7 @@ extension ReplicaHost {
         startCheckpointIfDue(&state)
     }
 
-    private func take(_ input: Input, _ state: inout LoopState) {
+    private func take(_ input: ReplicaInput, _ state: inout ReplicaLoopState) {
         switch input {
         case .request(let request): take(request, &state)
         case .whenApplied(let index, let reply):
@@ -84,7 +83,7 @@ extension ReplicaHost {
 
     /// Handles an input after this node has left the Raft group. Requests fail with `.notLeader`
     /// without being proposed, so that callers try another node.
-    private func pass(_ input: Input, _ state: LoopState) {
+    private func pass(_ input: ReplicaInput, _ state: ReplicaLoopState) {
         switch input {
         case .request(let request): request.fail(.notLeader(leader: nil))
         case .whenApplied(_, let reply), .transfer(_, let reply): reply(.notLeader(leader: nil))
@@ -96,7 +95,7 @@ extension ReplicaHost {
         }
     }
 
-    private func tick(_ number: Int, _ state: inout LoopState) {
+    private func tick(_ number: Int, _ state: inout ReplicaLoopState) {
         guard !state.isStopped else { return }
         state.ticksSinceCheckpoint += 1
         if log.isHeld(by: group) { releaseLog(&state) }
@@ -121,7 +120,7 @@ extension ReplicaHost {
         }
     }
 
-    private func preferLeader(_ state: inout LoopState) {
+    private func preferLeader(_ state: inout ReplicaLoopState) {
         let preferred = state.preferred.flatMap { $0 == node ? nil : $0 }
         let isLed = state.driver.currentLeadership.leader == preferred
         // Ignore the preferred leader unless it already leads or is currently allowed to take over
@@ -133,7 +132,7 @@ extension ReplicaHost {
 
     /// Updates the estimate of how stale the store is. Even a leader's store can lag, so a leader
     /// compares the store with its own commit index.
-    private func noteTime(_ state: LoopState, isTick: Bool) {
+    private func noteTime(_ state: ReplicaLoopState, isTick: Bool) {
         let now = monotonic
         let leads = state.isReady && state.driver.leads
         age.withLock { age in
@@ -147,7 +146,7 @@ extension ReplicaHost {
     /// Makes the preferred leader campaign early after startup, and retry until it hears from a
     /// leader or the term changes. Otherwise, after a full cluster restart, all election timers
     /// would fire together and could split the vote.
-    private func standFirst(_ state: inout LoopState) {
+    private func standFirst(_ state: inout ReplicaLoopState) {
         guard state.ticksAlone < ReplicaTicker.electionTicks, clock.mayLead else { return }
         let now = state.driver.currentLeadership
         let term = state.termAlone ?? now.term
@@ -166,7 +165,7 @@ extension ReplicaHost {
 
     /// Advances the Raft driver by one tick. A follower that is shutting down gets no ticks, so it
     /// never starts an election.
-    private func passTick(_ number: Int, _ state: inout LoopState) {
+    private func passTick(_ number: Int, _ state: inout ReplicaLoopState) {
         guard state.isResigning else { return state.driver.tick(number) }
         guard state.driver.leads else { return }
         state.driver.tick(number)
@@ -175,7 +174,7 @@ extension ReplicaHost {
 
     /// Transfers leadership if the disk stays full. This leader would refuse every write, while
     /// another node may have space.
-    private func giveWayIfFull(_ state: inout LoopState) {
+    private func giveWayIfFull(_ state: inout ReplicaLoopState) {
         guard log.isFull || ports.isStoreFull, state.driver.leads else {
             state.ticksFull = 0
             return
@@ -188,7 +187,7 @@ extension ReplicaHost {
 
     // MARK: Requests
 
-    private func take(_ request: Request, _ state: inout LoopState) {
+    private func take(_ request: ReplicaRequest, _ state: inout ReplicaLoopState) {
         if let failure = failure(state) { return fail(request, failure) }
         if state.isReady, !mustWait(request, state) {
             perform(request, &state)
@@ -200,7 +199,7 @@ extension ReplicaHost {
     /// Whether a request must wait for the current leadership transfer. Proposals wait briefly, so
     /// that callers can be redirected to the new leader instead of retrying here. Reads are still
     /// served.
-    private func mustWait(_ request: Request, _ state: LoopState) -> Bool {
+    private func mustWait(_ request: ReplicaRequest, _ state: ReplicaLoopState) -> Bool {
         guard state.driver.isHandingOver else { return false }
         switch request {
         case .command, .change: return true
@@ -210,7 +209,7 @@ extension ReplicaHost {
 
     /// Returns the reason to refuse a request now, or nil if it can be served or queued. Requests
     /// are queued while this replica may be about to lead.
-    private func failure(_ state: LoopState) -> ReplicaFailure? {
+    private func failure(_ state: ReplicaLoopState) -> ReplicaFailure? {
         if state.isStopped { return .stopping }
         if state.isReady, !state.driver.isHandingOver { return nil }
         if let leader = state.driver.currentLeadership.leader, leader != node {
@@ -220,29 +219,33 @@ extension ReplicaHost {
         return count < Self.waitingMax ? nil : .overloaded(inFlight: count, limit: Self.waitingMax)
     }
 
-    private func perform(_ request: Request, _ state: inout LoopState) {
+    private func perform(_ request: ReplicaRequest, _ state: inout ReplicaLoopState) {
         switch request {
-        case .command(let command, let deadline, let reply):
+        case .command(let call, let deadline):
             if let deadline, deadline < eventLoop.now {
-                return reply(.failure(.notLeader(leader: nil)))
+                return call.fail(.notLeader(leader: nil))
             }
             // If the disk is full, refuse the command before proposing it, so that it cannot block
             // other work. Reads are still served.
             if log.isFull || ports.isStoreFull { return fail(request, .diskFull) }
             state.lastStamp = max(state.lastStamp, clock.now(), machine.time)
-            let payload = machine.encode(command, at: state.lastStamp)
+            let payload = machine.encode(CommandCall<Machine>.of(call).command, at: state.lastStamp)
             meters.proposed.add()
             state.driver.propose(
                 payload,
-                ticket: .command(reply, at: SystemClock.monotonicNanoseconds())
+                ticket: .command(
+                    call,
+                    stamp: state.lastStamp,
+                    at: SystemClock.monotonicNanoseconds()
+                )
             )
-        case .read(let reply): state.driver.read(ticket: .read(reply))
+        case .read(let reply, let fromMemory): state.driver.read(ticket: .read(reply, fromMemory))
         case .readIndex(let reply): state.driver.readIndex(ticket: .readIndex(reply))
         case .change(let change, let reply): state.driver.propose(change, ticket: .change(reply))
         }
     }
 
-    private func updateLeadership(_ state: inout LoopState) {
+    private func updateLeadership(_ state: inout ReplicaLoopState) {
         let now = state.driver.currentLeadership
         let before = leadershipCell.withLock { cell in
             defer { cell = now }
@@ -269,7 +272,7 @@ extension ReplicaHost {
         listener?(now)
     }
 
-    private func stop(_ state: inout LoopState) {
+    private func stop(_ state: inout ReplicaLoopState) {
         state.isStopped = true
         state.isReady = false
         failWaiting(.stopping, &state)
@@ -277,7 +280,7 @@ extension ReplicaHost {
         ports.link.cut()
     }
 
-    private func takeWaiting(_ state: inout LoopState) -> [Request] {
+    private func takeWaiting(_ state: inout ReplicaLoopState) -> [ReplicaRequest] {
         defer {
             state.waiting = []
             state.waitingTicks = 0
@@ -285,20 +288,20 @@ extension ReplicaHost {
         return state.waiting
     }
 
-    private func fail(_ request: Request, _ failure: ReplicaFailure) {
+    private func fail(_ request: ReplicaRequest, _ failure: ReplicaFailure) {
         meters.failed.add(failure.reason)
         request.fail(failure)
     }
 
     /// Fails the requests that were waiting for this replica to lead. They were definitely not
     /// proposed.
-    private func failWaiting(_ failure: ReplicaFailure, _ state: inout LoopState) {
+    private func failWaiting(_ failure: ReplicaFailure, _ state: inout ReplicaLoopState) {
         for request in takeWaiting(&state) { fail(request, failure) }
     }
 
     // MARK: Peers
 
-    private func receive(_ message: Message, _ state: inout LoopState) {
+    private func receive(_ message: Message, _ state: inout ReplicaLoopState) {
         // A node that is shutting down ignores leadership transfers, because it would have to
         // transfer again immediately.
         if message.kind == .timeoutNow, state.isResigning { return }
@@ -308,7 +311,7 @@ extension ReplicaHost {
         state.driver.receive(message)
     }
 
-    private func noteLeaderContact(_ message: Message, _ state: LoopState) {
+    private func noteLeaderContact(_ message: Message, _ state: ReplicaLoopState) {
         let now = monotonic
         leaderContactAt.withLock { $0 = now }
         // Ignore heartbeats from older terms, and from a leader that has not committed in its term
@@ -322,7 +325,7 @@ extension ReplicaHost {
     private func receiveSnapshot(
         _ message: Message,
         _ reply: @Sendable (Bool) -> Void,
-        _ state: inout LoopState
+        _ state: inout ReplicaLoopState
     ) {
         guard let id = message.snapshot?.id else { return reply(false) }
         leaderContactAt.withLock { $0 = monotonic }
@@ -336,7 +339,7 @@ extension ReplicaHost {
     private func install(
         _ id: SnapshotID,
         _ receipt: StorageReceipt,
-        _ state: inout LoopState
+        _ state: inout ReplicaLoopState
     ) {
         state.driver.persisted(receipt)
         meters.snapshotsInstalled.add()
@@ -350,7 +353,7 @@ extension ReplicaHost {
         eraseFromLog(MachineCheckpoint(durable: id.index), &state)
     }
 
-    private func take(copy info: SnapshotInfo?, _ state: inout LoopState) {
+    private func take(copy info: SnapshotInfo?, _ state: inout ReplicaLoopState) {
         guard let info else {
             return state.driver.snapshotMade(nil, configuration: foundingConfiguration)
         }

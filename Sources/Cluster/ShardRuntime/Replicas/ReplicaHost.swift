@@ -16,12 +16,6 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     package typealias Outcome = Result<Machine.Answer, ReplicaFailure>
     /// Receives the result of a command.
     package typealias CommandReply = @Sendable (Outcome) -> Void
-    /// Receives nil once the store may be read, or otherwise the failure.
-    package typealias ReadReply = @Sendable (ReplicaFailure?) -> Void
-    /// Receives the read index for a linearizable read.
-    package typealias IndexReply = @Sendable (Result<LogIndex, ReplicaFailure>) -> Void
-    /// Receives the membership that results from a change.
-    package typealias ChangeReply = @Sendable (Result<Configuration, ReplicaFailure>) -> Void
 
     /// The maximum number of commands and reads that may wait for a leader to become ready.
     package static var waitingMax: Int { 4_096 }
@@ -45,115 +39,6 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     /// (ten seconds). It keeps leadership from moving constantly if all nodes' disks are full.
     package static var fullTicks: Int { 400 }
 
-    package enum Ticket: Sendable {
-        /// A proposed command. `at` is the monotonic time of the proposal, in nanoseconds.
-        case command(CommandReply, at: UInt64)
-        case read(ReadReply)
-        case readIndex(IndexReply)
-        case change(ChangeReply)
-    }
-
-    /// A request that only a leader can serve.
-    package enum Request: Sendable {
-        /// The command is boxed, so that the size of an input does not depend on the machine. The
-        /// loop then copies inputs without looking up their layout at run time.
-        indirect case command(Machine.Command, by: NIODeadline?, CommandReply)
-        case read(ReadReply)
-        case readIndex(IndexReply)
-        case change(ConfigurationChange, ChangeReply)
-
-        /// Fails a request that was definitely not proposed.
-        package func fail(_ failure: ReplicaFailure) {
-            switch self {
-            case .command(_, _, let reply): reply(.failure(failure))
-            case .read(let reply): reply(failure)
-            case .readIndex(let reply): reply(.failure(failure))
-            case .change(_, let reply): reply(.failure(failure))
-            }
-        }
-    }
-
-    package enum Input: Sendable {
-        case request(Request)
-        case whenApplied(LogIndex, ReadReply)
-        case persisted(StorageReceipt)
-        case applied(through: LogIndex, tickets: Int, bytes: Int)
-        case checkpointed(MachineCheckpoint)
-        case message(Message)
-        case snapshotReceived(Message, @Sendable (Bool) -> Void)
-        case installed(SnapshotID, StorageReceipt)
-        case snapshotMade(SnapshotInfo?)
-        case snapshotProgressed(NodeID)
-        case snapshotSent(SnapshotID, NodeID, arrived: Bool)
-        case unreachable(NodeID)
-        case transfer(NodeID, ReadReply)
-        case handOver
-        case prefer(NodeID?)
-        case resign
-        case tick(Int)
-        case status(@Sendable (RaftStatus) -> Void)
-        case keep((after: LogIndex, bytesMax: Int)?)
-        case inspect(@Sendable (MemoryLog) -> Void)
-        case retire(@Sendable () -> Void)
-        case stop
-    }
-
-    package struct Inbox {
-        package var inputs: [Input] = []
-        /// The number of requests in `inputs`.
-        var requests = 0
-        /// The number of peer messages in `inputs`.
-        package var messages = 0
-        var isScheduled = false
-    }
-
-    /// Wraps the loop state in a class, so that it can be mutated in place. Copying the struct for
-    /// each change would retain and release all its arrays. Access is never reentrant, because new
-    /// inputs wait in the inbox.
-    package final class LoopCell {
-        package var state: LoopState
-
-        package init(_ state: LoopState) { self.state = state }
-    }
-
-    /// State that is confined to the event loop.
-    package struct LoopState {
-        package var driver: ReplicaDriver<HostPorts<Machine>>
-        package var waiting: [Request] = []
-        var waitingTicks = 0
-        package var ticksFull = 0
-        /// The group's preferred leader.
-        var preferred: NodeID?
-        /// Ticks since startup without a message from a leader.
-        var ticksAlone = 0
-        /// The term in which `ticksAlone` started counting.
-        var termAlone: Term?
-        var lastStamp: Timestamp
-        package var isReady = false
-        package var isStopped = false
-        /// True while the node is shutting down. The replica transfers leadership away and does not
-        /// campaign.
-        var isResigning = false
-        /// True once the node has left the group. The replica no longer writes, sends or applies
-        /// anything.
-        var isRetired = false
-        var sinceCheckpoint: UInt64
-        var bytesSinceCheckpoint = 0
-        var ticksSinceCheckpoint: Int64 = 0
-        var lastCheckpointIndex: LogIndex
-        /// The index up to which `releaseLog` has compacted this group's on-disk log. That frees
-        /// segment files, which all groups share.
-        var releasedIndex: LogIndex
-        /// The index of the last erase command after which this replica asked for the on-disk log
-        /// to be purged. A restart resets it to zero, so a purge that the restart interrupted is
-        /// requested again.
-        var erasedIndex = LogIndex.zero
-        var checkpointRuns = false
-        /// True if the last checkpoint could not finish. The next one then waits for the retry
-        /// delay, even if it is requested earlier.
-        var isCheckpointPaused = false
-    }
-
     package let group: GroupID
     package let node: NodeID
     package let machine: Machine
@@ -168,8 +53,8 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     package let onCheckpoint: (@Sendable (LogPhaseEdge) -> Void)?
     package let meters: ReplicaMeters
     package let observer: (any ReplicaObserver)?
-    package let inbox = Mutex(Inbox())
-    package let state: NIOLoopBoundBox<LoopCell?>
+    package let inbox = Mutex(ReplicaInbox())
+    package let state: NIOLoopBoundBox<ReplicaLoopCell?>
     let leadershipCell = Mutex(Leadership(term: .zero, leader: nil, isReady: false))
     package let onLeadership: @Sendable (Leadership) -> Void
     let leadershipListener = Mutex<(@Sendable (Leadership) -> Void)?>(nil)
@@ -185,7 +70,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     /// The membership to use if the store has never recorded a membership change.
     let foundingConfiguration: Configuration
     /// The initial state, which `start` moves to the event loop.
-    private let starting: Mutex<LoopState?>
+    private let starting: Mutex<ReplicaLoopState?>
 
     /// The threads, services and settings that a replica host depends on.
     package struct Environment: Sendable {
@@ -294,7 +179,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
             limits: limits,
             ports: ports
         )
-        let initial = LoopState(
+        let initial = ReplicaLoopState(
             driver: driver,
             lastStamp: machine.time,
             // Count at least one entry, so that a checkpoint runs after every restart. It removes
@@ -312,7 +197,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
     /// Starts the replica. A group's only voter campaigns immediately. Any other replica waits for
     /// a message from the leader or for its election timeout.
     package func start() {
-        ports.link.connect(self)
+        ports.link.connect { [self] in submit($0) }
         eventLoop.execute { [self] in
             var initial = starting.withLock { initial in
                 defer { initial = nil }
@@ -323,7 +208,7 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
                 initial?.driver.campaign()
             }
             initial?.driver.holdBack(!clock.mayLead)
-            state.value = initial.map { LoopCell($0) }
+            state.value = initial.map { ReplicaLoopCell($0) }
             // Process the inputs that arrived before the start.
             drain()
         }

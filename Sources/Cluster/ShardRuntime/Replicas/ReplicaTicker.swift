@@ -25,15 +25,8 @@ package final class ReplicaTicker: Sendable {
     /// timeout.
     static let firstStandTicks = 4
 
-    private struct Ticked: Sendable {
-        let tick: @Sendable (Int) -> Void
-        /// Returns whether the replica has stopped.
-        let isOver: @Sendable () -> Bool
-        let cut: @Sendable () -> Void
-    }
-
     private struct State {
-        var replicas: [Ticked] = []
+        var replicas: [ReplicaLink] = []
         var task: RepeatedTask?
         var ticks = 0
     }
@@ -53,15 +46,7 @@ package final class ReplicaTicker: Sendable {
 
     /// Starts delivering ticks to a replica.
     package func add<Machine: StateMachine>(_ replica: ReplicaHost<Machine>) {
-        let link = replica.ports.link
-        let ticked = Ticked { number in
-            link.host?.tick(number)
-        } isOver: {
-            link.isCut
-        } cut: {
-            link.cut()
-        }
-        state.withLock { $0.replicas.append(ticked) }
+        state.withLock { $0.replicas.append(replica.ports.link) }
     }
 
     /// Stops ticking and releases the replicas. Used when the node fails to start.
@@ -86,8 +71,8 @@ package final class ReplicaTicker: Sendable {
             state.ticks += 1
             return (state.replicas, state.ticks)
         }
-        for replica in replicas { replica.tick(number) }
-        guard replicas.contains(where: { $0.isOver() }) else { return }
-        state.withLock { $0.replicas.removeAll { $0.isOver() } }
+        for replica in replicas { replica.submit?(.tick(number)) }
+        guard replicas.contains(where: \.isCut) else { return }
+        state.withLock { $0.replicas.removeAll(where: \.isCut) }
     }
 }

@@ -34,10 +34,14 @@ extension GroupRoute {
     }
 
     /// Decides where a linearizable read can be served: from the local store or by another replica.
-    package func grantRead(_ reply: @escaping @Sendable (ReadGrant) -> Void) {
+    /// On the leader, `fromMemory` is tried first, on the event loop; see `MemoryRead`.
+    package func grantRead(
+        fromMemory: MemoryRead? = nil,
+        _ reply: @escaping @Sendable (ReadGrant) -> Void
+    ) {
         guard let local else { return reply(.refused(.notLeader(leader: leader))) }
         let deadline = eventLoop.now + .milliseconds(Self.readMilliseconds)
-        local.read { [self] failure in
+        local.read(fromMemory: fromMemory) { [self] failure in
             guard case .notLeader(let leader) = failure, leader != node else {
                 return reply(ReadGrant(failure))
             }

@@ -153,10 +153,19 @@ package final class GroupRoute<Machine: RoutedMachine>: Sendable {
     }
 
     /// A command that is being routed and has definitely not been proposed yet.
-    private struct PendingProposal: Sendable {
+    /// It is a class, so that the closures on its way don't copy the command.
+    private final class PendingProposal: Sendable {
         let command: Machine.Command
         let deadline: NIODeadline
         let reply: @Sendable (Outcome) -> Void
+
+        init(
+            command: Machine.Command,
+            deadline: NIODeadline,
+            reply: @escaping @Sendable (Outcome) -> Void
+        ) {
+            (self.command, self.deadline, self.reply) = (command, deadline, reply)
+        }
     }
 
     private func begin(_ proposal: PendingProposal) {

@@ -3,15 +3,14 @@ import NIOCore
 
 /// Stream operations. They must be called on the connection's event loop.
 extension HTTP2Handler {
-    /// The number of additional streams that this side may open. It is 0 while the connection
-    /// drains.
-    package var streamCapacity: Int {
+    /// The number of streams that may be open at a time. More may be, if the peer has just lowered it.
+    package var streamLimit: Int {
         guard let session, !state.isClosed, canOpenStreams else { return 0 }
         let limit = nghttp2_session_get_remote_settings(
             session,
             NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS
         )
-        return max(0, min(Int(limit), limits.concurrentStreamsMax) - streams.count)
+        return min(Int(limit), limits.concurrentStreamsMax)
     }
 
     /// False once either side has sent GOAWAY, or when the stream IDs are exhausted.
@@ -20,9 +19,6 @@ extension HTTP2Handler {
         return !hasReceivedGoAway && !state.isDraining && !state.isClosed && failure == nil
             && nghttp2_session_get_next_stream_id(session) < UInt32(Int32.max) - 2
     }
-
-    /// The number of open streams.
-    package var openStreams: Int { streams.count }
 
     /// Opens a client stream and sends its request headers. Set `endStream` if the request has no
     /// body.
@@ -36,7 +32,7 @@ extension HTTP2Handler {
         precondition(role == .client, "only a client opens streams")
         guard let session, !state.isClosed else { throw .closed }
         guard canOpenStreams else { throw .draining }
-        guard streamCapacity > 0 else { throw .streamLimit(streams.count) }
+        guard streams.count < streamLimit else { throw .streamLimit(streams.count) }
         let stream = HTTP2Stream(id: 0, connection: self)
         var provider = Self.provider(for: stream)
         let id = encoder.encode(fixed, headers) { vectors, count in

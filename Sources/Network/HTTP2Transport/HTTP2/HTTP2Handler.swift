@@ -12,7 +12,7 @@ package protocol HTTP2ConnectionDelegate: AnyObject {
     /// Called on a server when the peer opens a stream. Returns the stream's delegate, which
     /// receives the headers next.
     func streamOpened(_ stream: HTTP2Stream, on connection: HTTP2Handler) -> any HTTP2StreamDelegate
-    /// Called when `streamCapacity` or `canOpenStreams` may have changed.
+    /// Called when `streamLimit` or `canOpenStreams` may have changed.
     func capacityChanged(_ connection: HTTP2Handler)
     /// Called when the connection has closed, after all its streams. `error` is nil for a normal
     /// close.

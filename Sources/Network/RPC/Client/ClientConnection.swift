@@ -43,7 +43,7 @@ final class ClientConnection: HTTP2ConnectionDelegate {
         pool.connected(
             slot,
             ClientLink(batcher: batcher, connection: NIOLoopBound(self, eventLoop: eventLoop)),
-            capacity: connection.streamCapacity
+            capacity: connection.streamLimit
         )
     }
 
@@ -60,11 +60,7 @@ final class ClientConnection: HTTP2ConnectionDelegate {
             isRetired = true
             return pool.retired(slot, id, error: nil)
         }
-        pool.capacityChanged(
-            slot,
-            id,
-            limit: connection.streamCapacity + connection.openStreams
-        )
+        pool.capacityChanged(slot, id, limit: connection.streamLimit)
     }
 
     func connectionClosed(_ connection: HTTP2Handler, error: TransportError?) {

@@ -36,11 +36,14 @@ struct IndexPace {
     private static let sharePercent: Int64 = 2
     /// The load is judged over at least this many microseconds.
     private static let windowMin: Int64 = 300_000
+    /// A node stays busy for this many microseconds. Its stores publish their changes only once a
+    /// second, so a window without any proves nothing.
+    private static let busyTimeMin: Int64 = 2_000_000
 
     private let cores: Int64
     private var window: Sample?
     private var previous: Sample?
-    private var isBusy = false
+    private var busyUntil = Int64.min
     /// The microseconds of processor time that the indexer may still use; negative after a long step.
     private var credit: Int64 = 0
 
@@ -54,13 +57,15 @@ struct IndexPace {
         if elapsed >= Self.windowMin {
             let others = now.process - start.process - (now.own - start.own)
             let changes = Int64(clamping: max(now.changes, start.changes) - start.changes)
-            isBusy =
+            let isBusy =
                 others * 100 >= elapsed * cores * Self.busyPercent
                 && changes >= Self.busyChangesPerSecond * elapsed / 1_000_000
+            if isBusy { busyUntil = now.time + Self.busyTimeMin }
             window = now
         }
         let earned = min(now.time - last.time, 1_000_000) * cores * Self.sharePercent / 100
-        credit = isBusy ? min(credit + earned, cores * 10_000) - (now.own - last.own) : 0
+        credit =
+            now.time < busyUntil ? min(credit + earned, cores * 10_000) - (now.own - last.own) : 0
         return credit >= 0
     }
 }

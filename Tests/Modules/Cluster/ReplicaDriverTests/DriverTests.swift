@@ -40,7 +40,7 @@ import Testing
         // Once its vote is durable, the replica leads. Its initial empty entry is not durable yet.
         replica.persist()
         #expect(replica.driver.status.role == .leader)
-        replica.driver.read(ticket: 1)
+        replica.driver.read(ticket: Ticket(1))
         replica.driver.flush()
         #expect(replica.outcome(1).isEmpty)
         while replica.persist() {}
@@ -54,7 +54,7 @@ import Testing
         replica.propose(1)
         replica.driver.flush()
         replica.persist()
-        replica.driver.read(ticket: 2)
+        replica.driver.read(ticket: Ticket(2))
         replica.driver.flush()
         #expect(replica.outcome(2).isEmpty)
         replica.apply()
@@ -64,7 +64,7 @@ import Testing
     @Test func followerRefusesReadsAndProposals() throws {
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.receive(.heartbeat, from: 2, term: 1)
-        replica.driver.read(ticket: 1)
+        replica.driver.read(ticket: Ticket(1))
         replica.driver.flush()
         #expect(replica.outcome(1) == [.failed(.notLeader(leader: NodeID(2)))])
         replica.propose(2)
@@ -93,8 +93,8 @@ import Testing
 
     @Test func readsOverTheLimitAreRefused() throws {
         var replica = try DrivenDriver.leadingAlone { $0.readsMax = 1 }
-        replica.driver.read(ticket: 1)
-        replica.driver.read(ticket: 2)
+        replica.driver.read(ticket: Ticket(1))
+        replica.driver.read(ticket: Ticket(2))
         #expect(replica.outcome(2) == [.failed(.overloaded(inFlight: 1, limit: 1))])
         replica.settle()
         #expect(replica.outcome(1) == [.readable])
@@ -128,18 +128,18 @@ import Testing
         replica.propose(1)
         replica.driver.flush()
         replica.persist()  // Proposal 1 is passed to the store.
-        replica.driver.read(ticket: 2)
+        replica.driver.read(ticket: Ticket(2))
         replica.driver.flush()  // Read 2 is granted and waits for the store.
         replica.propose(3)
         replica.driver.flush()  // Proposal 3 is passed to the log.
         replica.propose(4)
-        replica.driver.read(ticket: 5)
+        replica.driver.read(ticket: Ticket(5))
         replica.driver.stop()
         for ticket in 2...5 {
             #expect(replica.outcome(ticket) == [.failed(.stopping)], "ticket \(ticket)")
         }
         replica.propose(6)
-        replica.driver.read(ticket: 7)
+        replica.driver.read(ticket: Ticket(7))
         replica.settle()
         for ticket in 2...7 {
             #expect(replica.outcome(ticket) == [.failed(.stopping)], "ticket \(ticket)")
@@ -155,7 +155,7 @@ import Testing
         replica.leadThree()
         #expect(replica.driver.currentLeadership.isReady)
         replica.propose(1)
-        replica.driver.read(ticket: 2)
+        replica.driver.read(ticket: Ticket(2))
         replica.settle()
         #expect(replica.outcome(1).isEmpty && replica.outcome(2).isEmpty)
         replica.receive(.heartbeat, from: 3, term: 2)
@@ -174,7 +174,7 @@ import Testing
         replica.driver.flush()
         while replica.persist() {}
         replica.receive(.appendResponse, from: 2, term: 1, index: 2)
-        replica.driver.read(ticket: 2)
+        replica.driver.read(ticket: Ticket(2))
         replica.driver.flush()
         let round = try #require(replica.ports.sent.last { $0.kind == .heartbeat })
         var answer = Message(.heartbeatResponse, from: NodeID(2), to: NodeID(1), term: Term(1))
@@ -242,7 +242,7 @@ import Testing
         var replica = try DrivenDriver(voters: [1, 2, 3])
         replica.leadThree()
         replica.receive(.appendResponse, from: 3, term: 1, index: 1)
-        replica.driver.readIndex(ticket: 1)
+        replica.driver.readIndex(ticket: Ticket(1))
         #expect(Set(notices(replica).map(\.to)) == [NodeID(2), NodeID(3)], "what was held goes")
         replica.propose(2)
         replica.settle()

@@ -27,7 +27,7 @@ import Testing
 
         mutating func carryOut(_ change: ConfigurationChange) {
             ticket += 1
-            replica.driver.propose(change, ticket: ticket)
+            replica.driver.propose(change, ticket: Ticket(ticket))
             replica.settle()
         }
 

@@ -18,7 +18,7 @@ import Testing
 
     @Test func changeIsStoredWithItsResultingConfiguration() throws {
         var replica = try DrivenDriver.leadingAlone()
-        replica.driver.propose(addLearner(2), ticket: 1)
+        replica.driver.propose(addLearner(2), ticket: Ticket(1))
         replica.settle()
         #expect(replica.outcome(1) == [.applied(LogIndex(2))])
         let kept = replica.ports.configurations
@@ -30,16 +30,16 @@ import Testing
 
     @Test func invalidChangeIsRefused() throws {
         var replica = try DrivenDriver()
-        replica.driver.propose(addLearner(2), ticket: 1)
+        replica.driver.propose(addLearner(2), ticket: Ticket(1))
         #expect(replica.outcome(1) == [.failed(.notLeader(leader: nil))])
         replica.driver.campaign()
         replica.settle()
-        replica.driver.propose(.leaveJoint, ticket: 2)
+        replica.driver.propose(.leaveJoint, ticket: Ticket(2))
         guard case .failed(.unfitChange) = replica.outcome(2).first else {
             throw ReplicaFailure.stopping
         }
-        replica.driver.propose(addLearner(2), ticket: 3)
-        replica.driver.propose(addLearner(3), ticket: 4)
+        replica.driver.propose(addLearner(2), ticket: Ticket(3))
+        replica.driver.propose(addLearner(3), ticket: Ticket(4))
         replica.settle()
         #expect(replica.outcome(3).count == 1 && replica.outcome(4).count == 1)
         guard case .failed(.unfitChange) = replica.outcome(4).first else {
@@ -51,7 +51,7 @@ import Testing
         var replica = try DrivenDriver.leadingAlone()
         for ticket in 1...4 { replica.propose(ticket) }
         replica.settle()
-        replica.driver.propose(addLearner(2), ticket: 5)
+        replica.driver.propose(addLearner(2), ticket: Ticket(5))
         replica.settle()
         // The new learner has an empty log, so it rejects the first append and needs a snapshot.
         let probed = replica.driver.status.progress[1].progress.next.previous
@@ -263,10 +263,10 @@ import Testing
         replica.propose(1)
         replica.driver.flush()
         replica.persist()  // The entry is now committed but not yet applied.
-        replica.driver.readIndex(ticket: 2)
-        replica.driver.waitUntilApplied(LogIndex(2), ticket: 3)
-        replica.driver.waitUntilApplied(LogIndex(1), ticket: 4)
-        replica.driver.waitUntilApplied(LogIndex(9), ticket: 5)
+        replica.driver.readIndex(ticket: Ticket(2))
+        replica.driver.waitUntilApplied(LogIndex(2), ticket: Ticket(3))
+        replica.driver.waitUntilApplied(LogIndex(1), ticket: Ticket(4))
+        replica.driver.waitUntilApplied(LogIndex(9), ticket: Ticket(5))
         replica.driver.flush()
         #expect(replica.outcome(2) == [.index(LogIndex(2))])
         #expect(replica.outcome(3).isEmpty && replica.outcome(4) == [.readable])
@@ -287,7 +287,7 @@ import Testing
             term: Term(5),
             snapshot: Snapshot(id: id, configuration: three)
         )
-        replica.driver.waitUntilApplied(LogIndex(30), ticket: 1)
+        replica.driver.waitUntilApplied(LogIndex(30), ticket: Ticket(1))
         let isTaken = replica.driver.receiveSnapshot(message)
         let isTakenAgain = replica.driver.receiveSnapshot(message)
         #expect(isTaken && !isTakenAgain, "one at a time")

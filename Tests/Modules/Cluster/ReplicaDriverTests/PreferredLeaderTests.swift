@@ -6,6 +6,11 @@ import Testing
 
 /// Tests that leadership returns to the preferred leader.
 @Suite struct PreferredLeaderTests {
+    @Test func groupsShareSixteenTurnsHoweverManyThereAre() {
+        let turns = (UInt32(0)...1_024).map { ReplicaDriver.returnTurn(of: GroupID(rawValue: $0)) }
+        #expect(Set(turns) == Set(0..<16))
+    }
+
     private func returns() -> PreferredLeader {
         PreferredLeader(fitTicks: 3, pauseMin: 6, pauseMax: 12, silentTicksMax: 2)
     }

@@ -32,7 +32,7 @@ import Testing
             case 2:
                 tickets += 1
                 mustSee[tickets] = max(acknowledged, replica.driver.status.commit)
-                replica.driver.read(ticket: tickets)
+                replica.driver.read(ticket: Ticket(tickets))
             case 3: replica.driver.flush()
             case 4: replica.persist()
             case 5: replica.apply()

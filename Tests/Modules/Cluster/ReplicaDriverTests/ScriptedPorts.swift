@@ -4,7 +4,8 @@ import ReplicaDriver
 
 /// A fake log, store and network that record the driver's requests. The log and store complete
 /// requests only when the test says so.
-final class ScriptedPorts: ReplicaPorts {
+/// `@unchecked Sendable`: a test has one thread.
+final class ScriptedPorts: ReplicaPorts, @unchecked Sendable {
     /// The outcome of a proposal or read.
     enum Outcome: Equatable {
         /// The proposal was applied at this index.
@@ -17,7 +18,7 @@ final class ScriptedPorts: ReplicaPorts {
     }
 
     private(set) var writes: [ReplicaWrite] = []
-    private(set) var deliveries: [[DeliveredEntry<Int>]] = []
+    private(set) var deliveries: [[DeliveredEntry]] = []
     private(set) var sent: [Message] = []
     /// The outcomes of each ticket. More than one outcome indicates a bug.
     private(set) var outcomes: [Int: [Outcome]] = [:]
@@ -35,15 +36,15 @@ final class ScriptedPorts: ReplicaPorts {
 
     func write(_ write: ReplicaWrite) { writes.append(write) }
 
-    func apply(_ entries: [DeliveredEntry<Int>]) { deliveries.append(entries) }
+    func apply(_ entries: [DeliveredEntry]) { deliveries.append(entries) }
 
     func send(_ messages: [Message]) { sent += messages }
 
-    func readable(_ tickets: [Int]) {
+    func readable(_ tickets: [Ticket]) {
         for ticket in tickets { end(ticket, .readable) }
     }
 
-    func readIndexKnown(_ tickets: [Int], _ index: LogIndex) {
+    func readIndexKnown(_ tickets: [Ticket], _ index: LogIndex) {
         for ticket in tickets { end(ticket, .index(index)) }
     }
 
@@ -53,12 +54,12 @@ final class ScriptedPorts: ReplicaPorts {
 
     func dropSnapshot(_ id: SnapshotID) { dropped.append(id) }
 
-    func failed(_ ticket: Int, _ failure: ReplicaFailure) { end(ticket, .failed(failure)) }
+    func failed(_ ticket: Ticket, _ failure: ReplicaFailure) { end(ticket, .failed(failure)) }
 
     func leadershipChanged(_ leadership: Leadership) { leaderships.append(leadership) }
 
-    private func end(_ ticket: Int, _ outcome: Outcome) {
-        outcomes[ticket, default: []].append(outcome)
+    private func end(_ ticket: Ticket, _ outcome: Outcome) {
+        outcomes[ticket.number, default: []].append(outcome)
     }
 
     /// Makes the oldest write durable. Returns its receipt if the write requires one.
@@ -95,7 +96,7 @@ final class ScriptedPorts: ReplicaPorts {
 /// A `ReplicaDriver` whose log, store and network are controlled by the test.
 struct DrivenDriver {
     let ports = ScriptedPorts()
-    var driver: ReplicaDriver<ScriptedPorts>
+    var driver: ReplicaDriver
 
     init(
         voters: [UInt64] = [1],
@@ -130,7 +131,7 @@ struct DrivenDriver {
     mutating func propose(_ ticket: Int, bytes: Int = 4) {
         driver.propose(
             Array(repeating: UInt8(truncatingIfNeeded: ticket), count: bytes),
-            ticket: ticket
+            ticket: Ticket(ticket)
         )
     }
 

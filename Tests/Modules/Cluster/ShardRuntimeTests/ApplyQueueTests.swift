@@ -9,8 +9,8 @@ import Testing
     private func entries(
         _ range: ClosedRange<UInt64>,
         bytes: Int = 10,
-        ticket: Int? = nil
-    ) -> [DeliveredEntry<Int>] {
+        isAwaited: Bool = false
+    ) -> [DeliveredEntry] {
         range.map { index in
             DeliveredEntry(
                 entry: Entry(
@@ -18,17 +18,17 @@ import Testing
                     index: LogIndex(index),
                     payload: [UInt8](repeating: 0, count: bytes)
                 ),
-                ticket: ticket
+                ticket: isAwaited ? .change { _ in } : nil
             )
         }
     }
 
     @Test func followerBatchesEntriesBeforeApplying() {
-        var queue = ApplyQueue<Int>(mayDefer: true)
+        var queue = ApplyQueue(mayDefer: true)
         queue.add(entries(1...3))
         let send1 = queue.mustSchedule()
         #expect(!send1)
-        for _ in 1..<ApplyQueue<Int>.deferredTicksMax {
+        for _ in 1..<ApplyQueue.deferredTicksMax {
             queue.tick()
             let send2 = queue.mustSchedule()
             #expect(!send2)
@@ -53,8 +53,8 @@ import Testing
     /// A read causes deferred entries to be applied if they have waited for at least
     /// `staleTicksMax` ticks, so that later reads see them.
     @Test func readTriggersApplyOfOldDeferredEntries() {
-        let old = ApplyQueue<Int>.staleTicksMax
-        var gathering = ApplyQueue<Int>(mayDefer: true)
+        let old = ApplyQueue.staleTicksMax
+        var gathering = ApplyQueue(mayDefer: true)
         gathering.applyPromptly(olderThan: old)
         gathering.add(entries(1...3))
         for tick in 0...old {
@@ -63,7 +63,7 @@ import Testing
             #expect(isSent == (tick == old))
             gathering.tick()
         }
-        var leading = ApplyQueue<Int>(mayDefer: true)
+        var leading = ApplyQueue(mayDefer: true)
         leading.leads = true
         leading.add(entries(1...3))
         leading.applied(leading.takeAll())
@@ -73,7 +73,7 @@ import Testing
         leading.applyPromptly(olderThan: old)
         #expect(leading.mustCommit(isCommitWanted: false))
         // `applyPromptly` does not affect entries that are added after the call.
-        var later = ApplyQueue<Int>(mayDefer: true)
+        var later = ApplyQueue(mayDefer: true)
         later.add(entries(1...2))
         later.applyPromptly(olderThan: 0)
         _ = later.takeAll()
@@ -85,7 +85,7 @@ import Testing
     /// `ticks` measures how long entries have been waiting. It keeps growing until the store has
     /// committed them and readers can see them.
     @Test func entriesAgeUntilReadersSeeThem() {
-        var queue = ApplyQueue<Int>(mayDefer: true)
+        var queue = ApplyQueue(mayDefer: true)
         queue.add(entries(1...2))
         for _ in 0..<7 { queue.tick() }
         let batch = queue.takeAll()
@@ -112,7 +112,7 @@ import Testing
     @Test func membershipChangeIsAppliedImmediately() {
         var change = entries(1...1)[0]
         change.entry.configuration = Configuration(voters: [NodeID(1)]).encodedBytes
-        var queue = ApplyQueue<Int>(mayDefer: true)
+        var queue = ApplyQueue(mayDefer: true)
         queue.add([change] + entries(2...3))
         let isSent = queue.mustSchedule()
         #expect(isSent)
@@ -126,14 +126,14 @@ import Testing
     /// All chunks are committed together, even if a reader is waiting.
     @Test(arguments: [false, true])
     func largeBacklogIsAppliedInChunks(isAwaited: Bool) {
-        let part = ApplyQueue<Int>.takenMax
+        let part = ApplyQueue.takenMax
         let last = UInt64(2 * part + 5)
-        var queue = ApplyQueue<Int>(mayDefer: true)
+        var queue = ApplyQueue(mayDefer: true)
         queue.add(entries(1...last))
         if isAwaited {
             queue.applyPromptly(olderThan: 0)
         } else {
-            for _ in 0..<ApplyQueue<Int>.deferredTicksMax { queue.tick() }
+            for _ in 0..<ApplyQueue.deferredTicksMax { queue.tick() }
         }
         var sizes: [Int] = []
         var commits: [Bool] = []
@@ -159,8 +159,8 @@ import Testing
     /// No apply task is scheduled for a replica that is being removed, because its store is about
     /// to be deleted.
     @Test func noTaskIsScheduledForARetiredReplica() {
-        let part = ApplyQueue<Int>.takenMax
-        var queue = ApplyQueue<Int>(mayDefer: true)
+        let part = ApplyQueue.takenMax
+        var queue = ApplyQueue(mayDefer: true)
         queue.add(entries(1...UInt64(2 * part)))
         queue.applyPromptly(olderThan: 0)
         let isSent = queue.mustSchedule()
@@ -173,7 +173,7 @@ import Testing
     /// While the disk is full, no task is scheduled until the next retry. The retry commits
     /// immediately to find out whether there is space.
     @Test func fullDiskSchedulesNoTaskUntilTheNextRetry() {
-        var queue = ApplyQueue<Int>(mayDefer: true)
+        var queue = ApplyQueue(mayDefer: true)
         queue.leads = true
         queue.add(entries(1...3))
         let isSent = queue.mustSchedule()
@@ -190,26 +190,26 @@ import Testing
     }
 
     @Test func entryOrByteLimitTriggersApply() {
-        var many = ApplyQueue<Int>(mayDefer: true)
-        let most = UInt64(ApplyQueue<Int>.deferredEntriesMax)
+        var many = ApplyQueue(mayDefer: true)
+        let most = UInt64(ApplyQueue.deferredEntriesMax)
         many.add(entries(1...most - 1))
         let send6 = many.mustSchedule()
         #expect(!send6)
         many.add(entries(most...most))
         let send7 = many.mustSchedule()
         #expect(send7)
-        var large = ApplyQueue<Int>(mayDefer: true)
-        large.add(entries(1...1, bytes: ApplyQueue<Int>.deferredBytesMax))
+        var large = ApplyQueue(mayDefer: true)
+        large.add(entries(1...1, bytes: ApplyQueue.deferredBytesMax))
         let send8 = large.mustSchedule()
         #expect(send8)
     }
 
     @Test func leaderCommitsItsTransactionOnlyWhenNeeded() {
-        typealias Queue = ApplyQueue<Int>
-        func opened(_ count: UInt64 = 3, bytes: Int = 10, ticket: Int? = 7) -> Queue {
+        typealias Queue = ApplyQueue
+        func opened(_ count: UInt64 = 3, bytes: Int = 10) -> Queue {
             var queue = Queue(mayDefer: true)
             queue.leads = true
-            queue.applied(entries(1...count, bytes: bytes, ticket: ticket))
+            queue.applied(entries(1...count, bytes: bytes, isAwaited: true))
             return queue
         }
         var queue = opened()
@@ -234,9 +234,9 @@ import Testing
         #expect(opened(1, bytes: 0).mustCommit(isCommitWanted: false), "a leader's first entry")
         var narrow = Queue(mayDefer: true, inFlightMax: 8)
         narrow.leads = true
-        narrow.applied(entries(1...1, ticket: 7))
+        narrow.applied(entries(1...1, isAwaited: true))
         #expect(!narrow.mustCommit(isCommitWanted: false))
-        narrow.applied(entries(2...2, ticket: 7))
+        narrow.applied(entries(2...2, isAwaited: true))
         #expect(narrow.mustCommit(isCommitWanted: false), "they count as in flight")
         var follower = opened()
         follower.leads = false
@@ -246,14 +246,39 @@ import Testing
         #expect(!follower.mustCommit(isCommitWanted: true), "nothing is open")
     }
 
-    @Test func rolledBackEntriesAreReappliedAndCountedOnce() {
-        var queue = ApplyQueue<Int>(mayDefer: true)
+    @Test func entriesInMemoryNeitherOvertakeOthersNorOutrunTheStore() {
+        var queue = ApplyQueue(mayDefer: true, inFlightMax: 8)
+        #expect(queue.mayApplyInMemory)
+        queue.add(entries(1...1, isAwaited: true))
+        #expect(!queue.mayApplyInMemory, "an earlier entry waits")
+        let batch = queue.takeSome()
+        #expect(!queue.mayApplyInMemory, "an earlier entry is being applied")
+        queue.applied(batch)
+        #expect(queue.mayApplyInMemory)
+        queue.applied(entries(2...4, isAwaited: true))
+        #expect(!queue.mayApplyInMemory, "the store is a transaction behind")
+    }
+
+    @Test func entriesAppliedDuringACommitBeginTheNextTransaction() {
+        var queue = ApplyQueue(mayDefer: true)
         queue.leads = true
-        queue.applied(entries(1...2, ticket: 7))
-        queue.putBack(entries(3...3, ticket: 8))
+        queue.applied(entries(1...5, isAwaited: true))
+        queue.applyPromptly(through: LogIndex(4))
+        let first = queue.takeOpen(through: LogIndex(3))
+        #expect((first.entries.count, first.tickets, first.bytes) == (3, 3, 30))
+        #expect(queue.mustCommit(isCommitWanted: false), "the reader still waits")
+        let second = queue.takeOpen(through: LogIndex(5))
+        #expect((second.entries.count, second.tickets, second.bytes) == (2, 2, 20))
+    }
+
+    @Test func rolledBackEntriesAreReappliedAndCountedOnce() {
+        var queue = ApplyQueue(mayDefer: true)
+        queue.leads = true
+        queue.applied(entries(1...2, isAwaited: true))
+        queue.putBack(entries(3...3, isAwaited: true))
         let again = queue.takeAll()
         #expect(again.map(\.entry.index.rawValue) == [1, 2, 3])
-        #expect(again.map(\.ticket) == [nil, nil, 8])
+        #expect(again.map { $0.ticket != nil } == [false, false, true])
         queue.applied(again)
         #expect(queue.takeOpen().tickets == 3)
     }
@@ -261,7 +286,7 @@ import Testing
     @Test func awaitedEntriesAreAppliedImmediately() {
         // Entries are applied at once if a read waits for them. The read for index 2 starts before
         // that entry is queued, and the read for index 3 afterwards.
-        var asked = ApplyQueue<Int>(mayDefer: true)
+        var asked = ApplyQueue(mayDefer: true)
         asked.applyPromptly(through: LogIndex(2))
         asked.add(entries(1...1))
         let send9 = asked.mustSchedule()
@@ -278,7 +303,7 @@ import Testing
         let send12 = asked.mustSchedule()
         #expect(send12)
 
-        var leader = ApplyQueue<Int>(mayDefer: true)
+        var leader = ApplyQueue(mayDefer: true)
         leader.add(entries(1...1))
         let send13 = leader.mustSchedule()
         #expect(!send13)
@@ -286,20 +311,20 @@ import Testing
         let send14 = leader.mustSchedule()
         #expect(send14)
 
-        var ticket = ApplyQueue<Int>(mayDefer: true)
-        ticket.add(entries(1...1, ticket: 7))
+        var ticket = ApplyQueue(mayDefer: true)
+        ticket.add(entries(1...1, isAwaited: true))
         let send15 = ticket.mustSchedule()
         #expect(send15)
 
-        var system = ApplyQueue<Int>(mayDefer: false)
+        var system = ApplyQueue(mayDefer: false)
         system.add(entries(1...1))
         let send16 = system.mustSchedule()
         #expect(send16)
     }
 
     @Test func requeuedEntriesPrecedeNewOnes() {
-        var queue = ApplyQueue<Int>(mayDefer: true)
-        queue.add(entries(1...2, bytes: ApplyQueue<Int>.deferredBytesMax))
+        var queue = ApplyQueue(mayDefer: true)
+        queue.add(entries(1...2, bytes: ApplyQueue.deferredBytesMax))
         let send17 = queue.mustSchedule()
         #expect(send17)
         let batch = queue.takeAll()

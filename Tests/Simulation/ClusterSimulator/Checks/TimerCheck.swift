@@ -19,6 +19,10 @@ final class TimerCheck {
 
     private unowned let world: World
     private var seen: [ShardID: LogIndex] = [:]
+    /// The entries of each case that are reminders.
+    private var reminders: [CaseID: Set<UInt64>] = [:]
+    /// Each case's changes, for the message of a failure.
+    private var steps: [CaseID: [(action: ActionName, at: Timestamp)]] = [:]
     /// The time at which each case is due: a resolved case closes, a parked case resumes, or the
     /// wait for a reply ends.
     private var due: [CaseID: Timestamp] = [:]
@@ -105,6 +109,7 @@ final class TimerCheck {
         for item in result.changes {
             if item.at < times[shard] ?? .zero { world.fail("shard \(shard): its time falls") }
             times[shard] = item.at
+            steps[item.caseID, default: []].append((item.action, item.at))
         }
         if answer == .refused(.staleEpoch) {
             world.coverage[.epochFenced] += 1
@@ -269,6 +274,10 @@ final class TimerCheck {
 
     private func byTimer(_ item: FeedItem, _ command: ShardCommand) {
         switch (item.action, command) {
+        case (_, .endDelivery(let result))
+        where reminders[item.caseID]?.contains(result.entry) == true:
+            // The case does not wait for a reminder, and its delivery moves no time.
+            settle(item)
         case (.delivered, .endDelivery(let result)):
             undelivered[item.caseID, default: 0] -= 1
             // A delivered mail restarts the time that the customer has to reply. Exception: the
@@ -294,6 +303,7 @@ final class TimerCheck {
                 return world.fail("the customer of case \(item.caseID) is reminded early, or twice")
             }
             silences[item.caseID]?.isToRemind = false
+            reminders[item.caseID, default: []].insert(item.firstEntry)
         case (.noAnswer, .sweep(_, let asOf, _)):
             world.coverage[.silenceEnded] += 1
             check(item, asOf)
@@ -332,7 +342,8 @@ final class TimerCheck {
             return world.fail("the timer acts on case \(item.caseID) without a reason, or twice")
         }
         if item.at < time || asOf < time {
-            world.fail("the timer acts on case \(item.caseID) at \(item.at), due at \(time)")
+            let history = steps[item.caseID, default: []].map { "\($0.action) at \($0.at)" }
+            world.fail("the timer acts on case \(item.caseID) before \(time): \(history)")
         }
     }
 }

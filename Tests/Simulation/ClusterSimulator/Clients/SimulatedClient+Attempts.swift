@@ -46,7 +46,13 @@ extension SimulatedClient {
             guard !server.shards.isEmpty else { return }
             let shard = server.shards[Int(id.shard.rawValue)]
             let reply = OneThread(reply)
-            shard.grantRead { grant in
+            shard.grantRead { [id] index in
+                let store = shard.local?.machine.machine.store
+                guard let found = store?.busyCase(id, through: index) else { return false }
+                server.world.coverage[.readFromMemory] += 1
+                reply.value(.seen(CaseView(found.record)))
+                return true
+            } _: { grant in
                 if let failure = grant.failure {
                     server.world.coverage[.readFailed] += 1
                     return reply.value(.failed(failure))

@@ -75,7 +75,7 @@ private struct Steps {
             }
         case .recall(let key, let id):
             read(id.shard) { reader throws(StoreError) in
-                try reader.keyResult(key)
+                try reader.keyResult(key, byIntake: true)
             } _: { found in
                 if case .remembered(let result) = found {
                     comment.recalled(outcome(result))

@@ -15,6 +15,10 @@ final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
     private let group: GroupID
     /// Whether the current transaction has uncommitted changes.
     private var isOpen = false
+    /// Whether a command was answered from memory, and its rows are not written yet.
+    private(set) var hasUnwrittenAnswer = false
+    /// The rows are written after this many more commands in memory, or earlier.
+    private var commandsUntilWrite = 1
     /// A completed checkpoint that has not been reported yet.
     private var checkpointed: MachineCheckpoint?
 
@@ -28,7 +32,7 @@ final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
     var applied: SnapshotID { machine.applied }
     var time: Timestamp { machine.time }
     var erasedIndex: LogIndex { machine.erasedIndex }
-    var isCommitWanted: Bool { machine.isCommitWanted }
+    var isCommitWanted: Bool { machine.isCommitWanted || commandsUntilWrite <= 0 }
     var file: (any MachineFile)? { self }
 
     func encode(_ command: ShardCommand, at: Timestamp) -> [UInt8] {
@@ -58,8 +62,22 @@ final class CheckedShard: RoutedMachine, MachineFile, @unchecked Sendable {
         return answers
     }
 
+    func applyInMemory(_ proposals: [Proposal<ShardCommand>]) throws -> [ShardResult?] {
+        let every = world.options.checksumEntries
+        let part = Array(proposals.prefix { !$0.entry.index.rawValue.isMultiple(of: every) })
+        let results = try machine.resultsInMemory(part)
+        for (result, proposal) in zip(results, part) {
+            world.checks.timers.applied(machine.shard, result, proposal.entry)
+            world.coverage[.answeredFromMemory] += 1
+            commandsUntilWrite -= 1
+            (isOpen, hasUnwrittenAnswer) = (true, true)
+        }
+        return machine.answers(results)
+    }
+
     func commit() throws {
-        isOpen = false
+        if hasUnwrittenAnswer { commandsUntilWrite = Int(world.draw(1...16)) }
+        (isOpen, hasUnwrittenAnswer) = (false, false)
         try machine.commit()
         world.checks.applied(node.id, group, through: machine.applied.index)
     }

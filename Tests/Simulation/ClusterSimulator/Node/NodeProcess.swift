@@ -34,6 +34,7 @@ final class NodeProcess: @unchecked Sendable {
     private(set) lazy var log = LogWriter(
         log: opened,
         lane: SimulatedLane(self) { $0.syncTime() },
+        spareLane: SimulatedLane(self) { $0.applyTime() },
         observer: self,
         onFailure: { [weak self] in self?.failed($0) },
         onFull: { [weak self] isFull in
@@ -508,6 +509,9 @@ final class NodeProcess: @unchecked Sendable {
         isAlive = false
         world.coverage[.proposalRefused] += meters.failed[.overloaded]
         world.coverage[.outcomeUnknown] += meters.failed[.outcomeUnknown]
+        if shardReplicas.contains(where: \.machine.hasUnwrittenAnswer) {
+            world.coverage[.crashedBeforeRow] += 1
+        }
         world.bury(replicas + retired)
         system = nil
         (shards, shardReplicas, retired) = ([], [], [])

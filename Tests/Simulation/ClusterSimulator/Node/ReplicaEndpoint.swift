@@ -36,7 +36,7 @@ protocol ReplicaEndpoint: AnyObject, ReplicaReceiver {
 extension ReplicaHost: ReplicaEndpoint {
     var isRunning: Bool { state.value != nil }
 
-    private var now: LoopState {
+    private var now: ReplicaLoopState {
         guard let cell = state.value else { preconditionFailure("\(group) does not run") }
         return cell.state
     }

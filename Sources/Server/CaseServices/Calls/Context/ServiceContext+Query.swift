@@ -28,7 +28,13 @@ extension ServiceContext {
         guard case .linearizable = consistency else {
             return readStore(shard, for: call, query.read, reply)
         }
-        shard.grantRead { [self] grant in
+        shard.grantRead { index in
+            guard let store = shard.local?.machine.store,
+                let answer = query.read(fromMemoryOf: store, through: index)
+            else { return false }
+            reply(.success(answer))
+            return true
+        } _: { [self] grant in
             switch grant {
             case .here: readStore(shard, for: call, query.read, reply)
             case .behind: ask(query, shard, reply)

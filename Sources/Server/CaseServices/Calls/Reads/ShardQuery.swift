@@ -17,6 +17,9 @@ protocol ShardQuery: ProtoMessage, Sendable {
     /// Runs the query on a reader thread. Must not wait for other work.
     func read(_ shard: ShardReader) throws -> Answer
 
+    /// Answers from the leader's memory, on its event loop. Nil if the query needs the file.
+    func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Answer?
+
     /// Encodes a result for another node. Default implementations exist for single, optional and
     /// repeated values.
     static func write(_ answer: Answer, to writer: inout ProtoWriter)
@@ -28,6 +31,8 @@ protocol ShardQuery: ProtoMessage, Sendable {
 private let (failureField, answerField): (UInt64, UInt64) = (1, 2)
 
 extension ShardQuery {
+    func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Answer? { nil }
+
     static func write(_ answer: some ProtoValue, to writer: inout ProtoWriter) {
         writer.plain(answerField, answer)
     }

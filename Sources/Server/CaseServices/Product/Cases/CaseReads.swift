@@ -38,7 +38,7 @@ let caseReads: [any CaseRead.Type] = [
 
 /// A request about one case.
 protocol CaseRequest: CallMessage {
-    var caseIDText: String { get }
+    var caseIDText: String { get set }
 }
 
 extension GetRequest: CaseRequest {}
@@ -61,9 +61,22 @@ extension GetCase: CaseRead {
 
     static let method = CasesMethods.get
 
-    func answer(about record: CaseRecord, in shard: ShardReader) throws -> Case {
+    func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Case? {
+        guard let (record, version) = store.busyCase(id, through: index),
+            CaseMachine.maySee(caller, record), !needsTables(record)
+        else { return nil }
+        return answer(about: record, under: version)
+    }
+
+    /// Whether the caller also gets a draft, a scheduled reply or unsent emails.
+    private func needsTables(_ record: CaseRecord) -> Bool {
+        caller.role != .requester
+            && (record.draftEntry > 0 || record.schedule != nil || record.undelivered > 0
+                || !record.copies.isEmpty)
+    }
+
+    private func answer(about record: CaseRecord, under version: ClusterVersion) -> Case {
         var answer = Case(record, forStaff: caller.role != .requester)
-        let version = try shard.version()
         answer.actions = CaseMachine.actions(openTo: caller, on: record, under: version)
             .filter { $0 != .receiveMerge && $0 != .unlinkMerge }.map(\.label)
         if version >= 5 { answer.silenceSolves = false }
@@ -71,6 +84,12 @@ extension GetCase: CaseRead {
         answer.answersTo = record.mailAddress ?? ""
         answer.copies = record.copies.filter { ContactURI.mail($0) != nil }
         answer.noWay = record.status.isLive && !record.reachesCustomer
+        return answer
+    }
+
+    func answer(about record: CaseRecord, in shard: ShardReader) throws -> Case {
+        var answer = answer(about: record, under: try shard.version())
+        guard needsTables(record) else { return answer }
         answer.draft = try draft(on: record, in: shard)
         if caller.role != .aiAgent, let entry = try shard.scheduledEntry(of: record),
             case .replyScheduled(let reply) = entry.event

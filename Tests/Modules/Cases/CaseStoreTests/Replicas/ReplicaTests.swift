@@ -46,12 +46,12 @@ import Testing
         }
         let store = try open(directory, "one")
         var random = SeededGenerator(seed: seed ^ 0xABCD)
-        var rest = log.entries[...]
+        var (rest, inMemory) = (log.entries[...], 0)
         while !rest.isEmpty {
             let batch = Array(rest.prefix(Int.random(in: 1...50, using: &random)))
             rest = rest.dropFirst(batch.count)
             // Some transactions hold several batches.
-            let results = try store.extend(batch)
+            let results = try store.extend(batch, inMemory: &inMemory, using: &random)
             if rest.isEmpty || Bool.random(using: &random) { try store.commit() }
             for (entry, result) in zip(batch, results) {
                 let expected = log.answers[Int(entry.index.rawValue) - 1]
@@ -60,6 +60,7 @@ import Testing
                 #expect(answer == expected, "SIM_SEED=\(seed) index=\(entry.index)")
             }
         }
+        #expect(inMemory > 0, "SIM_SEED=\(seed)")
         try compare(store, log.naive, seed: seed)
     }
 

@@ -35,6 +35,22 @@ import Testing
         #expect(all.first?.hasRaw == true)
     }
 
+    /// The outbox sees only committed rows, and a transaction may stay open for a second.
+    @Test func aNewEmailAsksForACommit() throws {
+        let fixture = try ShardFixture()
+        let id = try fixture.succeed(People.kim, newCase()).id
+        fixture.log.add(command(People.anna, .assignToMe, on: id))
+        _ = try fixture.store.extend(fixture.log.entries)
+        #expect(!fixture.store.isCommitWanted)
+        var reply = command(People.anna, .comment(CaseMessage(text: "It has left.")), on: id)
+        reply.mail = MailFacts(domain: "example.com", incarnation: 1)
+        fixture.log.add(reply)
+        _ = try fixture.store.extend(fixture.log.entries)
+        #expect(fixture.store.isCommitWanted)
+        try fixture.store.commit()
+        #expect(!fixture.store.isCommitWanted && fixture.store.state.nextDeliveryAt == noon)
+    }
+
     @Test func stateFollowsTheLog() throws {
         let fixture = try ShardFixture()
         fixture.log.add(payload: [], configuration: [9, 9])

@@ -12,7 +12,8 @@ import Testing
                 time: time,
                 process: own + time * 2 * othersPercent / 100,
                 own: own,
-                changes: UInt64(time * changesPerSecond / 1_000_000)
+                // Stores commit once a second.
+                changes: UInt64(time / 1_000_000 * changesPerSecond)
             )
             let works = pace.allows(sample)
             time += works ? 30_000 : 400_000
