@@ -51,11 +51,16 @@ package final class SystemMachine: StoredMachine {
     /// The newest cluster version that this node supports.
     package var versionKnown: ClusterVersion { store.versionKnown }
 
-    /// A copy of the state as of the last applied command. Safe to read from any thread.
-    package var state: SystemState { version.state }
+    /// The state as of the last applied command. Safe to read from any thread. It is lent and not
+    /// copied, unless the caller keeps it: a copy retains about sixty references.
+    package var state: SystemState {
+        _read {
+            let version = version
+            yield version.state
+        }
+    }
 
-    /// The state as of the last applied command, without copying it. Use this in code that runs for
-    /// every RPC.
+    /// The state as of the last applied command, in a form that is cheap to keep.
     package var version: Version { cell.withLock { $0 } }
 
     /// Registers a listener that is called on the store's serial queue after each batch is applied.
@@ -196,8 +201,8 @@ extension ShardPlacement: ShardMapEntry {}
 extension SystemState: ClusterMap {
     package var hasPendingMoves: Bool { !Placement.changes(self).isEmpty }
 
-    package var nodesReplaced: [NodeID] {
-        members.filter { $0.isActive && $0.successor != nil }.map(\.member.id)
+    package var nodesToRemove: [NodeID] {
+        members.filter(\.isLeaving).map(\.member.id)
     }
 
     package func systemVoters(voting: [NodeID]) -> [NodeID] {

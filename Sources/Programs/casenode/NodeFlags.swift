@@ -19,9 +19,13 @@ struct NodeFlags: ParsableArguments {
     @Flag(help: NodeFlags.help("plaintext")) var plaintext = false
     @Option(help: NodeFlags.help("certificate")) var certificate: String?
     @Option(help: NodeFlags.help("key")) var key: String?
+    @Option(help: NodeFlags.help("certificate-hosts")) var certificateHosts: String?
     @Option(help: NodeFlags.help("client-roots")) var clientRoots: String?
     @Option(help: NodeFlags.help("shards")) var shards: String?
     @Option(help: NodeFlags.help("mail-secret-file")) var mailSecretFile: String?
+    @Option(help: NodeFlags.help("peers")) var peers: String?
+    @Option(help: NodeFlags.help("cluster-secret-file")) var clusterSecretFile: String?
+    @Flag(help: NodeFlags.help("bootstrap")) var bootstrap = false
     @Option(help: NodeFlags.help("node-id")) var nodeId: String?
     @Option(help: NodeFlags.help("initial-members")) var initialMembers: String?
     @Option(help: NodeFlags.help("join")) var join: String?
@@ -56,6 +60,7 @@ struct NodeFlags: ParsableArguments {
         }
         values["config"] = nil
         values["plaintext"] = plaintext ? "true" : nil
+        values["bootstrap"] = bootstrap ? "true" : nil
         return values
     }
 

@@ -3,6 +3,7 @@ import CaseAPI
 import CaseBackup
 import CaseDirectory
 import CaseServer
+import CaseServices
 import Foundation
 import Primitives
 import Synchronization
@@ -15,14 +16,15 @@ struct RestoreCommand: AsyncParsableCommand {
         abstract: "Makes this node a member of a new cluster, with the data of a backup.",
         discussion: """
             Give it --data-directory and the other options, environment or --config with which the \
-            node will run. With \
-            --initial-members, run it on each member with the same --at. Otherwise the node is \
-            alone, and others can join later. The new cluster reads no mailbox, fires no timer and \
+            node will run. Run it on one node: empty nodes with --peers then join it. (With \
+            --initial-members, run it on each member with the same --at.) The new cluster reads no mailbox, fires no timer and \
             sends no mail until "casectl cluster open". The backup is only read.
 
-            S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+            The rescue file names the backup, and has its keys. Arguments, and AWS_ACCESS_KEY_ID, \
+            AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, go before it.
 
             EXAMPLES
+              casenode restore --rescue-file rescue.json
               casenode restore s3://backups/cases --at 2026-03-01T09:30:00Z --key-file backup.key
               casenode restore /mnt/backup --at 1d --read-only
 
@@ -35,13 +37,18 @@ struct RestoreCommand: AsyncParsableCommand {
     /// live node can run on the same machine.
     private static let readOnlyPort = 7600
 
-    @Argument(help: "s3://BUCKET/FOLDER, or a directory.") var target: String
+    @Argument(help: "s3://BUCKET/FOLDER, or a directory. Default: the rescue file's.") var target:
+        String?
+    @Option(help: "A copy of a node's rescue.json.") var rescueFile: String?
     @Option(
         help:
             "Restore all changes before this time: 2026-03-01T09:30:00Z, with the zone, or an age such as 2h. Default: the latest time in the backup."
     ) var at: String?
     @Option(help: "The key with which the backup was encrypted.") var keyFile: String?
-    @Option(help: "A former node's secret.keys. Without it, mailboxes must be signed in again.")
+    @Option(
+        help:
+            "A former node's secret.keys. Without it or the rescue file, mailboxes must be signed in again."
+    )
     var secretKeys: String?
     @Option(help: "The S3 server's URL. Default: AWS_ENDPOINT_URL, else Amazon's.") var endpoint:
         String?
@@ -52,13 +59,23 @@ struct RestoreCommand: AsyncParsableCommand {
         help:
             "Serve the backup for looking things up, until you press Ctrl-C. Uses port \(readOnlyPort) and a temporary directory unless flags name others, and ignores the node's environment and file."
     ) var readOnly = false
+    @Flag(
+        help:
+            "Repeat only the erasures in the backup's folder erased. This undoes those whose lists you have moved away."
+    )
+    var onlyListedErasures = false
     @Flag(help: "Start empty shards for those whose copies in the backup are damaged.")
     var acceptMissingShards = false
     @Option(help: "json prints the report as one object.") var output = OutputFormat.text
     @OptionGroup(visibility: .hidden) var options: NodeFlags
 
     func validate() throws {
-        if readOnly, replace || options.initialMembers != nil || options.join != nil {
+        guard target != nil || rescueFile != nil else {
+            throw ValidationError("name the backup, or give --rescue-file")
+        }
+        if readOnly,
+            replace || options.peers != nil || options.initialMembers != nil || options.join != nil
+        {
             throw ValidationError("--read-only makes a single node in an empty directory")
         }
     }
@@ -110,18 +127,29 @@ struct RestoreCommand: AsyncParsableCommand {
     private func restore(_ configuration: NodeConfiguration) throws {
         let time = try time(members: configuration.initialMembers.count)
         // Fail on a mistyped target or key before the data directory is touched.
-        _ = try repository(retriesLonger: false).manifest()
+        let rescue = try rescue()
+        let backup = try backup(rescue.backup)
+        _ = try Repository(backup).manifest()
         let report = try Restore(configuration, needsData: false, progress: showProgress).run(
-            from: repository(retriesLonger: true),
+            from: Repository(backup, retriesLonger: true),
             at: time,
+            rescue: rescue,
             secretKeys: secretKeys,
             replaces: replace,
+            trustsLists: onlyListedErasures,
             isReadOnly: readOnly,
             acceptsMissingShards: acceptMissingShards
         )
         var lines = ["Restored \(report.cases) cases as they were at \(report.restoredTo)."]
         lines += report.shards.filter { $0.lastEntryAt == nil }.map {
             "Shard \($0.shard) is LOST with all its cases."
+        }
+        lines += report.damage.map { "Damage: \($0)." }
+        lines += report.lostAttachments.map {
+            "Case \($0) has LOST an attachment, and has a note that names it."
+        }
+        if report.removedAgain > 0 {
+            lines.append("Customers who were removed later stay removed: \(report.removedAgain).")
         }
         if report.erasedAgain > 0 {
             lines.append("\(report.erasedAgain) of them were erased later, and stay erased.")
@@ -130,29 +158,53 @@ struct RestoreCommand: AsyncParsableCommand {
         try report.show(lines, as: output)
     }
 
-    private func repository(retriesLonger: Bool) throws -> Repository {
+    private func rescue() throws -> RescueFile {
+        guard let rescueFile else { return RescueFile() }
+        do {
+            let file = try RescueFile(
+                RescueFile.contents(rescueFile == "-" ? "/dev/stdin" : rescueFile)
+            )
+            _ = try file.certificateAuthority()
+            guard file.backup != nil || target != nil else {
+                throw BackupError(
+                    "names no backup, because it was copied before casectl backup create: name the backup too"
+                )
+            }
+            return file
+        } catch {
+            throw ConfigurationError(option: "rescue-file", reason: "\(rescueFile): \(error)")
+        }
+    }
+
+    private func backup(_ saved: RescueFile.Backup?) throws -> RescueFile.Backup {
         let environment = ProcessInfo.processInfo.environment
-        var key = ""
+        var backup =
+            saved
+            ?? RescueFile.Backup(
+                BackupTarget(
+                    endpoint: environment["AWS_ENDPOINT_URL"] ?? "",
+                    region: environment["AWS_REGION"] ?? ""
+                ),
+                secret: "",
+                sessionToken: "",
+                key: ""
+            )
         if let keyFile {
             guard let bytes = FileManager.default.contents(atPath: keyFile) else {
                 throw ConfigurationError(option: "key-file", reason: "\(keyFile) can't be read")
             }
-            key = String(decoding: bytes, as: UTF8.self).trimmingCharacters(
+            backup.key = String(decoding: bytes, as: UTF8.self).trimmingCharacters(
                 in: .whitespacesAndNewlines
             )
         }
-        return try Repository(
-            BackupTarget(
-                location: target.contains("://")
-                    ? target : URL(filePath: target).standardizedFileURL.path,
-                endpoint: endpoint ?? environment["AWS_ENDPOINT_URL"] ?? "",
-                region: region ?? environment["AWS_REGION"] ?? "",
-                accessKey: environment["AWS_ACCESS_KEY_ID"] ?? ""
-            ),
-            secret: environment["AWS_SECRET_ACCESS_KEY"] ?? "",
-            key: key,
-            retriesLonger: retriesLonger
-        )
+        if let target {
+            backup.location =
+                target.contains("://") ? target : URL(filePath: target).standardizedFileURL.path
+        }
+        (backup.endpoint, backup.region) = (endpoint ?? backup.endpoint, region ?? backup.region)
+        // Without an access key, the repository uses the environment's.
+        if environment["AWS_ACCESS_KEY_ID"]?.isEmpty == false { backup.accessKey = "" }
+        return backup
     }
 
     private func time(members: Int) throws -> Timestamp? {
@@ -240,7 +292,7 @@ extension RestoreReport {
         let others =
             nodes.count > 1
             ? "Restore all of the nodes \(nodes.map(String.init).joined(separator: ", ")): each must print the cluster \(cluster)."
-            : "This node is the whole new cluster. Don't repeat the command on other nodes: join them later, with empty data directories."
+            : "This node is the whole new cluster. Don't repeat the command on other nodes: start them with empty data directories and --peers, and they join it."
         let steps = [
             others,
             "Start the node\(versionRaised ? " with this program: the data's cluster version was raised" : ""). It writes a new admin token to \(adminToken).",

@@ -34,12 +34,6 @@ package enum BackupLimits {
     /// when the backup catches up after an outage.
     static let erasureWindow = TimeSpan.seconds(3_600)
 
-    /// How many bytes of log entries one Raft group may keep while they wait for upload. It fits
-    /// the largest allowed mail. It applies while the group's backup lags by at most
-    /// `currentLagMax`.
-    static let groupBacklogBytes = 64 << 20
-    /// A Raft group's backup counts as up to date while it lags by at most this time.
-    static let currentLagMax = TimeSpan.seconds(60)
     /// How many bytes of log entries a node keeps for later upload while the backup storage is
     /// unreachable. All of the node's Raft groups share this limit.
     static let nodeBacklogBytes = 256 << 20

@@ -8,13 +8,46 @@ import ReplicaStore
 package struct Drill: Sendable {
     private let shipper: Shipper
     private var repository: Repository { shipper.repository }
+    /// The objects that are lost with their spares.
+    private let lost = Findings()
+    /// The missing spares that the drill has written.
+    package let completed = Findings()
 
     package init(of shipper: Shipper) { self.shipper = shipper }
 
-    /// Restores the latest backed-up state and verifies every case. Then checks that the objects
-    /// needed to restore earlier states are readable. Calls `verified` with each shard's number of
+    /// Restores the latest backed-up state and verifies every case. Then reads every object and its
+    /// spare, and repairs the one from the other. Calls `verified` with each shard's number of
     /// cases. Blocks its thread.
+    /// - Throws: `Damage` if an object is lost. Repaired damage is a `BackupError`, because the
+    ///   operator should know of a target that loses data.
     package func run(scratch: Scratch, verified: (UInt64) throws -> Void) throws {
+        let groups = try repository.manifest().groups
+        try noting { try repair("manifest") }
+        try noting { try restore(scratch, verified) }
+        for name in try repository.headNames() {
+            // Every head repeats the others, so that of a former node may be lost.
+            do { try repair(name) } catch is Damage { continue }
+        }
+        for list in try repository.erasures() { try ifKept(list) { try repair(list.path) } }
+        try checkSegments(from: groups.map(checkCopies))
+        for name in repository.findings.names { try noting { try repair(name) } }
+        let gone = lost.take()
+        let repaired = repository.findings.take().filter { !gone.contains($0) }
+        let repairs =
+            repaired.isEmpty ? [] : ["found and repaired: " + repaired.joined(separator: "; ")]
+        guard gone.isEmpty else { throw Damage((gone + repairs).joined(separator: "; ")) }
+        if let words = repairs.first {
+            throw BackupError("\(words). Check the target, and verify again")
+        }
+    }
+
+    private func repair(_ name: String) throws { try repository.repair(name, completed: completed) }
+
+    private func noting(_ body: () throws -> Void) throws {
+        do { try body() } catch let damage as Damage { lost.add(damage, of: damage.description) }
+    }
+
+    private func restore(_ scratch: Scratch, _ verified: (UInt64) throws -> Void) throws {
         let began = shipper.clock.now()
         let restorer = try Restorer(repository, at: nil, scratch: scratch) { _ in }
         guard restorer.time + BackupLimits.lagMax > began else {
@@ -29,10 +62,6 @@ package struct Drill: Sendable {
                 }
             }
         }
-        for list in try repository.erasures() {
-            try ifKept(list) { _ = try repository.get(list.path) as ErasedCases }
-        }
-        try checkSegments(from: restorer.groups.map(checkCopies))
     }
 
     private static func verifyCases(of shard: ShardID, at location: StoreLocation) throws -> UInt64
@@ -67,11 +96,19 @@ package struct Drill: Sendable {
         var (oldest, seen): (BackupCopy?, Set<String>) = (nil, [])
         for object in try repository.copies(of: group) {
             try ifKept(object) {
+                try repair(object.path)
                 let copy: BackupCopy = try repository.get(object.path)
                 oldest = oldest ?? copy
-                let names = copy.dump.tables.flatMap(\.blocks).filter { seen.insert($0).inserted }
-                _ = try names.map(threads: BackupLimits.fetchesMax) {
-                    _ = try repository.get("blocks/\(group.rawValue)/\($0)") as RowBlock
+                // Older programs did not set large files apart, and those get no spares.
+                let chunks = copy.dump.tables.first { $0.name == StoreDump.chunks }?.blocks ?? []
+                let single = Set(copy.dump.chunkKeys.isEmpty ? chunks : [])
+                let names = copy.dump.blocks.filter { seen.insert($0).inserted }
+                _ = try names.map(threads: BackupLimits.fetchesMax) { name in
+                    let path = "blocks/\(group.rawValue)/\(name)"
+                    try ifKept(object) {
+                        guard single.contains(name) else { return try repair(path) }
+                        _ = try repository.get(path) as RowBlock
+                    }
                 }
             }
         }
@@ -88,14 +125,15 @@ package struct Drill: Sendable {
             in: (first - BackupLimits.clockSlack)...max(first, shipper.clock.now())
         ) { day in
             let extents = try day.map(threads: BackupLimits.fetchesMax) { object in
-                switch try repository.attempt(object.path) as Result<BackupSegment, _> {
-                case .success(let segment):
-                    return segment.runs.map {
-                        (group: Int($0.group), base: $0.base, after: $0.after, last: $0.last)
-                    }
-                case .failure(let damage):
-                    try ifKept(object) { throw damage }
-                    return []
+                try ifKept(object) { try repair(object.path) }
+                var runs: [EntryRun] = []
+                if case .success(let segment) = try repository.attempt(object.path)
+                    as Result<BackupSegment, _>
+                {
+                    runs = segment.runs
+                }
+                return runs.map {
+                    (group: Int($0.group), base: $0.base, after: $0.after, last: $0.last)
                 }
             }
             for (object, runs) in zip(day, extents) {
@@ -115,13 +153,12 @@ package struct Drill: Sendable {
     }
 
     /// Runs `check` unless `object` is obsolete: it has expired, or an admin replaced it after a
-    /// failed test restore. If `check` finds damage but the object has expired meanwhile, the error
-    /// is ignored.
+    /// failed test restore. Notes the damage that `check` finds, unless the object has expired meanwhile.
     private func ifKept(_ object: Repository.Dated, _ check: () throws -> Void) throws {
         var isKept: Bool {
             object.time >= max(shipper.plan.trustedFrom, shipper.clock.now() - shipper.plan.keep)
         }
         guard isKept else { return }
-        do { try check() } catch is Damage where !isKept { return }
+        try noting { do { try check() } catch is Damage where !isKept { return } }
     }
 }

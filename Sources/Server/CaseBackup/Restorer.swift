@@ -14,6 +14,8 @@ package struct Restorer: Sendable {
     package enum Fallback: Sendable {
         /// Starts from the previous copy, and replays more entries to reach the same state.
         case olderCopy
+        /// Uses the newest copy without its damaged attachments.
+        case withoutLostFiles
         /// Leaves the group out. It must not be rebuilt.
         case noCopy
     }
@@ -39,8 +41,10 @@ package struct Restorer: Sendable {
     package let manifest: BackupManifest
     /// The point in time to restore. Only log entries with an earlier timestamp are applied.
     package let time: Timestamp
+    private let head: BackupHead
     private let repository: Repository
     private let scratch: Scratch
+    private let fallbacks: [GroupID: Fallback]
     private var plans: [Plan] = []
     /// The first damaged log segment found in the backup. It is reported only if entries that the
     /// restore needs turn out to be missing.
@@ -49,7 +53,7 @@ package struct Restorer: Sendable {
     package var groups: [GroupID] { manifest.groups }
 
     /// Downloads the log entries needed to restore to `time` into `scratch`. A nil `time` means the
-    /// latest restorable time.
+    /// latest restorable time, and `.distantFuture` all that each group has, even without heads.
     /// - Throws: if the backup does not cover `time`. The error names the nearest times that can be
     ///   restored.
     package init(
@@ -59,7 +63,7 @@ package struct Restorer: Sendable {
         scratch: Scratch,
         progress: (String) throws -> Void
     ) throws {
-        (self.repository, self.scratch) = (repository, scratch)
+        (self.repository, self.scratch, self.fallbacks) = (repository, scratch, fallbacks)
         manifest = try repository.manifest()
         let head = try repository.head(of: manifest)
         guard let time = time ?? head.restorable?.upperBound else {
@@ -67,7 +71,7 @@ package struct Restorer: Sendable {
                 "\(repository.location) names no latest time: its first copies are unfinished, or its folder heads is lost. Try --at"
             )
         }
-        self.time = time
+        (self.time, self.head) = (time, head)
         let extent =
             head.restorable.map { "; it reaches from \($0.lowerBound) to \($0.upperBound)" } ?? ""
         plans = try groups.map(threads: BackupLimits.fetchesMax) { group in
@@ -80,11 +84,24 @@ package struct Restorer: Sendable {
                     fallbacks[group]
                 )
             else {
+                if head[group].oldestCopyAt > .zero, head[group].oldestCopyAt <= time {
+                    throw Damage(
+                        "\(repository.location)/copies/\(group.rawValue) lacks the copies of \(group)",
+                        group: group
+                    )
+                }
                 throw BackupError("the backup has no copy of \(group) from before \(time)\(extent)")
             }
             return plan
         }
         try fetchEntries(progress)
+        guard time != .distantFuture else {
+            for (group, plan) in zip(groups, plans) where plan.reached.time < head[group].mark.time
+            {
+                throw damage ?? Damage("the backup lacks the latest entries of \(group)")
+            }
+            return
+        }
         guard
             let (group, plan) = zip(groups, plans).min(by: { $0.1.reached.time < $1.1.reached.time }
             ), plan.reached.time < time
@@ -93,11 +110,14 @@ package struct Restorer: Sendable {
             throw BackupError("the backup ends before \(time)\(extent)")
         }
         let resumption = plans.filter { $0.reached.time < time }.compactMap(\.nextCopyAt).max()
+        let choices: [String] = [plan.reached.time, resumption].compactMap(\.self).filter {
+            $0 >= head.restorable?.lowerBound ?? .zero
+        }.map { "--at \($0)" }
         throw Damage(
             "the backup lacks the entries of \(group) up to \(time)"
                 + (damage.map { " (\($0))" } ?? "")
-                + ": a restore can use --at \(plan.reached.time)"
-                + (resumption.map { " or --at \($0)" } ?? ""),
+                + (choices.isEmpty
+                    ? "" : ": a restore can use " + choices.joined(separator: " or ")),
             // An older copy is useless without the entries that follow it.
             group: fallbacks[group] == nil ? nil : group
         )
@@ -116,7 +136,9 @@ package struct Restorer: Sendable {
             return Plan(copy: empty, marks: [], nextCopyAt: nil, reached: end)
         }
         let copies = try repository.copies(of: group)
-        guard let start = copies.filter({ $0.time <= time }).suffix(fallback == nil ? 1 : 2).first
+        guard
+            let start = copies.filter({ $0.time <= time }).suffix(fallback == .olderCopy ? 2 : 1)
+                .first
         else { return nil }
         let next = copies.first { $0.time > time }
         var marks = [mark]
@@ -197,14 +219,26 @@ package struct Restorer: Sendable {
     }
 
     /// Creates a group's store and leaves it closed. Different groups may be rebuilt concurrently.
-    package func rebuild(_ group: GroupID, at location: StoreLocation) throws {
-        try plans[Int(group.rawValue)].copy.dump.load(
-            as: StoreKind(group),
-            at: location
-        ) { name in
+    /// With `skipsFiles`, attachments are empty.
+    package func rebuild(
+        _ group: GroupID,
+        at location: StoreLocation,
+        skipsFiles: Bool = false
+    ) throws {
+        try plans[Int(group.rawValue)].copy.dump.load(as: StoreKind(group), at: location) {
+            name,
+            isDispensable in
+            if isDispensable, skipsFiles { return nil }
             try scratch.requireFreeSpace()
-            return try Damage.inCopy(of: group) {
-                try repository.get("blocks/\(group.rawValue)/\(name)")
+            do {
+                return try Damage.inCopy(of: group) {
+                    try repository.get("blocks/\(group.rawValue)/\(name)") as RowBlock
+                }
+            } catch let damage as Damage
+                where isDispensable && fallbacks[group] == .withoutLostFiles
+            {
+                repository.findings.add(damage, of: name)
+                return nil
             }
         }
         let file = try spool(of: group)
@@ -251,6 +285,35 @@ package struct Restorer: Sendable {
         // The closure is empty because it only reports corruption found by queries, and a replay
         // runs no queries.
         try run(ShardMachine(store: ShardStore(at: location, shard: shard)) { _ in })
+    }
+
+    /// Rebuilds each of `groups` at the latest time that they have in the backup, without
+    /// attachments, and lets `read` see what the restore has undone. Skips a group without later entries.
+    package func readLatest(
+        _ groups: [GroupID],
+        _ read: (GroupID, StoreLocation) throws -> Void
+    ) throws {
+        let groups = groups.filter { head[$0].shipped != plans[Int($0.rawValue)].reached.index }
+        guard !groups.isEmpty else { return }
+        let others = self.groups.filter { !groups.contains($0) }.map { ($0, Fallback.noCopy) }
+        try Scratch.with(scratch.path + "/latest") { scratch in
+            let latest = try Restorer(
+                repository,
+                at: .distantFuture,
+                fallbacks: fallbacks.merging(others) { $1 },
+                scratch: scratch
+            ) { _ in }
+            for group in groups
+            where latest.plans[Int(group.rawValue)].reached.index
+                > plans[Int(group.rawValue)].reached.index
+            {
+                try Scratch.with(scratch.path + "/store") { folder in
+                    let location = StoreLocation(directory: folder.path, name: "latest")
+                    try latest.rebuild(group, at: location, skipsFiles: true)
+                    try read(group, location)
+                }
+            }
+        }
     }
 
     /// Returns the sorted IDs of the cases and profiles that were erased after `time`, and the

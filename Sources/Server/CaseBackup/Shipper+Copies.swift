@@ -31,9 +31,11 @@ extension Shipper {
         let location = StoreLocation(directory: scratch.path, name: "copy")
         let index = try machine.copy(to: location).index
         let time = max(clock.now(), machine.time) + TimeSpan(milliseconds: 1)
-        let dump = try StoreDump(of: location) { block in
+        let dump = try StoreDump(of: location) { block, isFile in
             guard isWanted() else { throw CancellationError() }
-            let digest = Hex.encode(repository.digest(block.encodedBytes))
+            let digest =
+                Hex.encode(repository.digest(block.encodedBytes))
+                + (isFile ? Repository.fileSuffix : "")
             if let name = known[digest] { return name }
             let name = "\(time.rawValue)-\(digest)"
             try repository.put(block, as: "blocks/\(group.rawValue)/\(name)")
@@ -63,7 +65,7 @@ extension Shipper {
         let newest = try repository.copies(of: group).last
         let used = try newest.map(blocks) ?? []
         let blocks = try repository.blocks(of: group).filter {
-            $0.time >= plan.trustedFrom
+            $0.isComplete && $0.time >= plan.trustedFrom
                 && (used.contains($0.name) || $0.time > newest?.time ?? .zero)
         }
         return Dictionary(blocks.map { (String($0.name.drop { $0 != "-" }.dropFirst()), $0.name) })
@@ -75,7 +77,7 @@ extension Shipper {
     private func blocks(of copy: Repository.Dated) throws -> Set<String> {
         guard case .success(let found) = try repository.attempt(copy.path) as Result<BackupCopy, _>
         else { return [] }
-        return Set(found.dump.tables.flatMap(\.blocks))
+        return Set(found.dump.blocks)
     }
 
     /// Returns the store copies to keep: all copies within the retention period, and the last copy
@@ -124,7 +126,7 @@ extension Shipper {
 
     private func remove(_ objects: [Repository.Dated]) throws {
         _ = try objects.map(threads: BackupLimits.fetchesMax) { [repository] in
-            try repository.objects.remove($0.path)
+            try repository.remove($0.path)
         }
     }
 }

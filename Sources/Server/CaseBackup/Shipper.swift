@@ -44,23 +44,6 @@ package final class Shipper: Sendable {
     /// The backup progress of all nodes, as of the last successful call to `ship`. Nil until then.
     package var head: BackupHead? { published.withLock { $0 } }
 
-    /// Tells the replicas to keep the log entries that are not backed up yet. This includes
-    /// followers, because a follower may become leader and then has to upload these entries.
-    package static func keepUnshipped(
-        in replicas: [any BackupSource],
-        _ head: BackupHead?,
-        at now: Timestamp
-    ) {
-        for replica in replicas {
-            let progress = head?[replica.group] ?? GroupProgressRecord()
-            let share = BackupLimits.nodeBacklogBytes / replicas.count
-            let isCurrent = now < progress.mark.time + BackupLimits.currentLagMax
-            replica.keep(
-                (progress.shipped, isCurrent ? max(share, BackupLimits.groupBacklogBytes) : share)
-            )
-        }
-    }
-
     /// Runs one backup round. Reads all nodes' progress, uploads new log entries and the IDs
     /// of erased cases, then saves this node's progress. This is a blocking call.
     package func ship(_ replicas: [any BackupSource], members: [NodeID]) throws {

@@ -26,7 +26,7 @@ extension Node {
             network?.follow(system.machine)
             if system.machine.state.backup != nil {
                 // This group runs before the backup's jobs do, and may hold entries that a crash left unshipped.
-                Shipper.keepUnshipped(in: [system], nil, at: parts.clock.now())
+                Backlog().keepUnshipped(in: [system], nil)
             }
             system.start()
             try await ClusterBootstrap(

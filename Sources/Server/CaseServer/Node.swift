@@ -54,8 +54,12 @@ package final class Node: Service, Sendable {
     /// timer. `casenode` lets them end with the process.
     package var eventLoops: any EventLoopGroup { parts.group }
 
+    /// The clients' calls, for the HTTP API.
+    package let localCalls: LocalCalls
+
     private let parts: NodeAssembly
     private let network: PeerNetwork?
+    private let admission: Admission?
     private let registration: Task<Void, Never>?
     private let recovery: Task<Void, Never>
     private let clocks: ClockExchange?
@@ -90,33 +94,16 @@ package final class Node: Service, Sendable {
         }
         // Check the port before creating files or bootstrapping a cluster.
         try await requireFree(configuration.listenHost, configuration.listenPort)
-        let directory = try openDirectory(configuration)
-        // Refuse to start after an unfinished restore. Otherwise the node would bootstrap an empty
-        // cluster, and the data would appear to be lost.
-        guard directory.hasData || access(directory.restoringPath, F_OK) != 0 else {
-            throw DataDirectoryError.damaged(
-                path: directory.path,
-                reason: "holds an unfinished restore: run casenode restore again"
-            )
-        }
-        if directory.origin == .alone, configuration.expectedCluster != directory.clusterID {
-            // A restore made this node the only member of a new cluster. Ignore the old cluster's
-            // members, which are still listed in the options.
-            (configuration.initialMembers, configuration.join) = (
-                configuration.ownMember.map { [$0] } ?? [], []
-            )
-        }
-        let operations: Operations
+        let admission =
+            configuration.peers.isEmpty ? nil : try await Admission(configuration, logger: logger)
+        // An empty node may wait long for its admission, and must answer probes meanwhile.
+        let operations = try await Operations.start(configuration, logger: logger)
         do {
-            operations = try await Operations.start(configuration, logger: logger)
-        } catch {
-            directory.release()
-            throw error
-        }
-        do {
+            let (directory, configuration) =
+                try await admission?.open(operations.health) ?? openDirectory(configuration)
             let assembly = try NodeAssembly(configuration, directory, fileSystem: logFiles, logger)
             do {
-                return try await Node(assembly, operations)
+                return try await Node(assembly, operations, admission)
             } catch {
                 assembly.ticker.abandon()
                 await assembly.close {}
@@ -124,6 +111,7 @@ package final class Node: Service, Sendable {
                 throw error
             }
         } catch {
+            await admission?.stop()
             await operations.stop()
             throw error
         }
@@ -131,10 +119,11 @@ package final class Node: Service, Sendable {
 
     private static func openDirectory(
         _ configuration: NodeConfiguration
-    ) throws(DataDirectoryError) -> DataDirectory {
+    ) throws(DataDirectoryError) -> (DataDirectory, NodeConfiguration) {
+        var configuration = configuration
         let node = configuration.nodeID > 0 ? NodeID(UInt64(configuration.nodeID)) : nil
         let cluster = configuration.expectedCluster
-        return try DataDirectory(
+        let directory = try DataDirectory(
             path: configuration.dataDirectory,
             newNodeID: node ?? NodeID(1),
             newClusterID: cluster ?? ServiceContext.randomBytes(16),
@@ -142,6 +131,15 @@ package final class Node: Service, Sendable {
             expectedNode: node,
             expectedCluster: cluster
         )
+        try directory.requireNoUnfinishedRestore()
+        if directory.origin == .alone, cluster != directory.clusterID {
+            // A restore made this node the only member of a new cluster. Ignore the old cluster's
+            // members, which are still listed in the options.
+            (configuration.initialMembers, configuration.join) = (
+                configuration.ownMember.map { [$0] } ?? [], []
+            )
+        }
+        return (directory, configuration)
     }
 
     private static func requireFree(_ host: String, _ port: Int) async throws {
@@ -173,7 +171,12 @@ package final class Node: Service, Sendable {
         return port
     }
 
-    private init(_ parts: NodeAssembly, _ operations: Operations) async throws {
+    private init(
+        _ parts: NodeAssembly,
+        _ operations: Operations,
+        _ admission: Admission?
+    ) async throws {
+        self.admission = admission
         self.operations = operations
         operationsAddress = operations.address
         self.parts = parts
@@ -231,6 +234,7 @@ package final class Node: Service, Sendable {
             ),
             mailSecretPath: configuration.mailSecretPath,
             scratchPath: parts.directory.scratchPath,
+            rescue: RescueStorage(parts.directory) { admission?.secret },
             machineProblems: { parts.machineProblems },
             metrics: parts.metrics,
             logger: parts.logger
@@ -255,9 +259,15 @@ package final class Node: Service, Sendable {
         listening.http2.memory = MemoryBudget(bytesMax: Self.connectionBytesMax)
         parts.certificates.add(listening.tls)
         listening.observer = parts.calls
+        localCalls = LocalCalls(router: router, observer: parts.calls)
         server = try await RPCServer.start(listening, router: router, group: group)
         address = "\(configuration.listenHost):\(server.port)"
-        registration = network?.register(context, clientAddress: parts.clientAddress)
+        registration = network?.register(
+            context,
+            clientAddress: parts.clientAddress,
+            publicKey: admission?.publicKey ?? []
+        )
+        if let network { admission?.serve(context, network.links) }
         let served = context
         recovery = Task { await AdminTokenRecovery.finish(parts, served.system) }
         clocks = calls.map {
@@ -368,6 +378,7 @@ package final class Node: Service, Sendable {
         // Transfer leadership first, while still serving calls. A node that leads no group can stop
         // without disruption.
         if handsOver { await LeadershipDrain(context: context).run(parts.logger) }
+        await admission?.stop()
         await work.value
         clocks?.stop()
         parts.certificates.stop()

@@ -1,19 +1,19 @@
 """Backs up three nodes under load, destroys all their disks, and restores a named second on new ones."""
 import concurrent.futures
+import contextlib
 import datetime
-import json
 import math
 import os
 import shutil
 import signal
-import subprocess
 import threading
 import time
 
 import grpc
 import pytest
 
-from cluster import NODES, ROOT, until
+from bucket import bucket, s3_put
+from cluster import NODES, until
 from mailsystem import PASSWORD, SERVERS, letter
 
 WRITERS = 64
@@ -23,37 +23,11 @@ LAG_SECONDS_MAX = 10
 CLOCK_SECONDS = 0.02
 
 
-def s3_put(path):
-    return not subprocess.call(["curl", "-sf", "-XPUT", "--aws-sigv4", "aws:amz:us-east-1:s3", "--user", "test:s3-sesame",
-                                f"{os.environ['AWS_ENDPOINT_URL']}/{path}"])
-
-
 @pytest.fixture
 def place(request, cluster, monkeypatch):
-    """The backup's target: a directory, or a bucket of SeaweedFS's S3 server, which Debian lacks and conda-forge has."""
-    if request.param == "directory":
-        yield str(cluster.work / "backup")
-        return
-    weed = shutil.which("weed") or ROOT / ".build/s3/bin/weed"
-    if not os.path.exists(weed) and shutil.which("micromamba"):
-        subprocess.run(["micromamba", "create", "-qy", "-p", ROOT / ".build/s3", "-c", "conda-forge", "seaweedfs"], timeout=300)
-    if not os.path.exists(weed):
-        pytest.skip("needs SeaweedFS's weed on the PATH, or micromamba and conda-forge to install it")
-    folder, port = cluster.work / "s3", cluster.port + 20
-    folder.mkdir()
-    (folder / "users").write_text(json.dumps({"identities": [
-        {"name": "test", "credentials": [{"accessKey": "test", "secretKey": "s3-sesame"}], "actions": ["Admin"]}]}))
-    for variable in dict(AWS_ACCESS_KEY_ID="test", AWS_SECRET_ACCESS_KEY="s3-sesame", AWS_ENDPOINT_URL=f"http://127.0.0.1:{port}").items():
-        monkeypatch.setenv(*variable)
-    ports = [f"-{part}.port={port + number}" for number, part in enumerate(("s3", "master", "volume", "filer"))]
-    with open(cluster.work / "s3.log", "w") as log, subprocess.Popen(
-            [weed, "server", "-dir=.", "-s3", "-s3.config=users", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-volume.max=50",
-             "-master.volumeSizeLimitMB=256", *ports], cwd=folder, stdout=log, stderr=log) as server:
-        try:
-            until("the bucket is made", lambda: s3_put("backups"))
-            yield "s3://backups/centre/one"
-        finally:
-            server.kill()
+    """The backup's target: a directory or a bucket."""
+    with bucket(cluster, monkeypatch) if request.param == "s3" else contextlib.nullcontext(str(cluster.work / "backup")) as place:
+        yield place
 
 
 def case(cluster, *words):
@@ -163,7 +137,10 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
         case(cluster, "erase", erased, "--reason", "asked for")
         cluster.ctl("sara", "customer", "erase", "gone@example.com")
         post.send(letter("Late", "After the named second.", "ben"))
-        until("the late mail has left the inbox", lambda: len(post.files("help", "Cases")) == 4)
+        post.send(letter("Late and private", "Forget this too.", "ben"))
+        until("the late mails have left the inbox", lambda: len(post.files("help", "Cases")) == 5)
+        late = titled(cluster, "Late")[0]["id"]
+        case(cluster, "erase", titled(cluster, "Late and private")[0]["id"], "--reason", "asked for")
         last = time.time()
         until("the backup has had its time", lambda: time.time() > last + LAG_SECONDS_MAX)
     finally:
@@ -209,7 +186,10 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     assert not post.files("ann") and post.files("help") and case(cluster, "show", parked)["status"] == "parked"
 
     assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open"
-    assert len(titled(cluster, "Late")) == len(titled(cluster, "Early")) == len(post.files("help", "Refused")) == 1
+    assert len(titled(cluster, "Late")) == len(titled(cluster, "Early")) == 1
+    assert len(post.files("help", "Refused")) == 2 and not titled(cluster, "Late and private")
+    assert case(cluster, "show", late)["id"] == titled(cluster, "Late")[0]["id"] != late
+    assert [str(cluster.ctl("sara", "case", "history", id)).count("may have been answered") for id in (late, early)] == [1, 0]
     until("new mail is read", lambda: titled(cluster, "Meanwhile"))
     until("timers run", lambda: case(cluster, "show", parked)["status"] == "open")
     until("no mail waits", lambda: not cluster.ctl("admin", "mail", "list"))
@@ -218,7 +198,31 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     assert str(cluster.ctl("sara", "case", "history", early)).count("not sent again") >= held["waiting_mails"]
     assert case(cluster, "show", solved)["status"] == "resolved"
     cluster.refuses("another cluster", "admin", "backup", "create", place, "--key-file", "backup.key")
-    cluster.ctl("admin", "backup", "create", place + "-new")
+    assert cluster.ctl("admin", "backup", "create", place + "-new")[0]["encrypted"] == place.startswith("s3:")
     drill = cluster.ctl("admin", "backup", "verify")[0]
     assert drill["drill_cases"] == len(found) + 3, drill
     print(f"no mail left before the opening; then 2 did, {held['waiting_mails']} were withheld, and the lost mail was read again")
+
+
+@pytest.mark.long
+def test_the_sent_folder_has_the_number_of_a_case_that_the_backup_missed(post, cluster):
+    cluster.start([1], "--shards", "2")
+    cluster.add("sara", "--role", "supervisor")
+    cluster.ctl("admin", "queue", "add", "mail", "--team", "default")
+    cluster.ctl("admin", "mailbox", "add", "help@example.com", "--queue", "mail", *SERVERS, "--password-file", "-", text=PASSWORD)
+    cluster.ctl("admin", "backup", "create", "backup")
+    cluster.ctl("admin", "backup", "stop")
+    post.send(letter("Refund", "Please pay it back."))
+    old = until("the case", lambda: titled(cluster, "Refund"))[0]["id"]
+    case(cluster, "comment", old, "--text", "It is paid.")
+    until("the copy of the reply", lambda: post.files("help", "Sent"))
+    cluster.stop(1)
+    cluster.offline(1, "restore", "backup", "--replace")
+    cluster.start([1])
+    until("a new admin token", (cluster.work / "data-1/admin.token").exists)
+    cluster.token_file("sara").unlink()
+    cluster.issue("sara")
+    cluster.ctl("admin", "cluster", "open")
+    assert f"Its number was {old}" in str(cluster.ctl("sara", "case", "history", old))
+    post.send(letter(f"About [Case {old}]", "Thank you for the money."))
+    until("the old number routes an email", lambda: "the money" in str(cluster.ctl("sara", "case", "history", old)))

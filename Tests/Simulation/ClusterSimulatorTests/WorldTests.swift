@@ -22,6 +22,11 @@ import Testing
     @Test(arguments: [UInt64(5), 8])
     func fixedSeedsPass(seed: UInt64) throws { _ = try run(seed) }
 
+    @Test func emptyNodesRejoin() throws {
+        let options = WorldOptions(seed: 57)
+        #expect(try options.admitsNodes && World(options).run().coverage[.lostNodeReplaced] > 0)
+    }
+
     /// Runs the full simulations for seeds that once failed:
     ///
     /// - 1_005_073_078 and 279_763_956: a snapshot conflicts with entries that a follower

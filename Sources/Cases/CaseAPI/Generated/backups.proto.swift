@@ -31,7 +31,8 @@ public struct BackupTarget: Hashable, Sendable, ProtoMessage {
     public var endpoint: String
     /// The S3 region. Empty means us-east-1.
     public var region: String
-    /// The ID of the S3 access key.
+    /// The ID of the S3 access key. If it is empty, each node finds credentials in its own environment,
+    /// and renews them.
     public var accessKey: String
 
     public init(
@@ -75,15 +76,22 @@ public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
     public var target: BackupTarget = .init()
     /// The secret of the S3 access key.
     public var secret: String = ""
-    /// The backup's encryption key, as 64 hexadecimal digits. Empty means no encryption.
+    /// The backup's encryption key, as 64 hexadecimal digits. If it is empty, see `encrypt`.
     public var key: String = ""
     /// How far back a restore can reach, in milliseconds. 0 keeps the current value, or selects 30
     /// days for a new backup.
     public var keep: Int64 = 0
+    /// Whether to encrypt a backup without `key`, with a key that the cluster makes and puts into the
+    /// rescue file. By default the present backup stays as it is, and a new one is encrypted if it is in S3.
+    public var encrypt: Bool?
+    /// The session token of temporary S3 credentials. Needs cluster version 5.
+    public var sessionToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.sessionToken)
+        writer.optional(5, self.encrypt)
         writer.plain(4, self.keep)
         writer.plain(3, self.key)
         writer.plain(2, self.secret)
@@ -95,9 +103,28 @@ public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
         self.secret = try reader.plain(2)
         self.key = try reader.plain(3)
         self.keep = try reader.plain(4)
+        self.encrypt = try reader.optional(5)
+        self.sessionToken = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "secret", 3: "key", 4: "keep"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "secret", 3: "key", 4: "keep", 5: "encrypt", 6: "session_token"] }
+}
+
+public struct RescueFileRequest: Hashable, Sendable, CallMessage {
+    /// The text of a copy of `rescue.json`.
+    public var content: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.content)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.content = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "content"] }
 }
 
 public struct BackupRequest: Hashable, Sendable, CallMessage {
@@ -123,6 +150,8 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
     public var problem: String
     /// True if the backup itself is damaged, rather than out of reach.
     public var foundDamage: Bool
+    /// Names the missing spare objects that the drill wrote. A crash or an older program leaves them out.
+    public var completed: String
 
     public init(
         startedAt: Timestamp = .zero,
@@ -130,7 +159,8 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         shards: UInt32 = 0,
         cases: UInt64 = 0,
         problem: String = "",
-        foundDamage: Bool = false
+        foundDamage: Bool = false,
+        completed: String = ""
     ) {
         self.startedAt = startedAt
         self.finishedAt = finishedAt
@@ -138,9 +168,11 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.cases = cases
         self.problem = problem
         self.foundDamage = foundDamage
+        self.completed = completed
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.completed)
         writer.plain(6, self.foundDamage)
         writer.plain(5, self.problem)
         writer.plain(4, self.cases)
@@ -156,6 +188,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         self.cases = try reader.plain(4)
         self.problem = try reader.plain(5)
         self.foundDamage = try reader.plain(6)
+        self.completed = try reader.plain(7)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
@@ -165,10 +198,17 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         guard left.cases == right.cases else { return false }
         guard left.problem.hasSameBytes(as: right.problem) else { return false }
         guard left.foundDamage == right.foundDamage else { return false }
+        guard left.completed.hasSameBytes(as: right.completed) else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "problem", 6: "found_damage"] }
+    public var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.completed.isProtoDefault { needed = max(needed, 5) }
+        return needed
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "problem", 6: "found_damage", 7: "completed"] }
 }
 
 /// The reason why a node can't write to the backup.
@@ -258,6 +298,12 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
             self.gapUntilMs = try reader.plain(14)
             self.damagedBeforeMs = try reader.plain(15)
         }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.drill.versionNeeded)
+            return needed
+        }
     }
 
     var box: Box<Fields>
@@ -346,6 +392,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before"] }
 }
@@ -416,6 +463,7 @@ package enum BackupsMethods {
     package static let create = ProtocolMethod<CreateBackupRequest, BackupStatus>(path: "/casecluster.v1.Backups/Create")
     package static let status = ProtocolMethod<BackupRequest, BackupStatus>(path: "/casecluster.v1.Backups/Status")
     package static let verify = ProtocolMethod<BackupRequest, BackupStatus>(path: "/casecluster.v1.Backups/Verify")
+    package static let checkRescueFile = ProtocolMethod<RescueFileRequest, BackupStatus>(path: "/casecluster.v1.Backups/CheckRescueFile")
     package static let stop = ProtocolMethod<BackupRequest, BackupStatus>(path: "/casecluster.v1.Backups/Stop")
     package static let open = ProtocolMethod<OpenRequest, OpenResponse>(path: "/casecluster.v1.Backups/Open")
 }

@@ -47,10 +47,13 @@ public struct NodeStatus: Hashable, Sendable, CallMessage {
     public var versionKnown: UInt32 = 0
     /// True while the node is drained; see DrainNode.
     public var drained: Bool = false
+    /// True while the node is being decommissioned or replaced.
+    public var leaving: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.leaving)
         writer.plain(6, self.drained)
         writer.plain(5, self.versionKnown)
         writer.plain(4, self.peerAddress)
@@ -66,9 +69,10 @@ public struct NodeStatus: Hashable, Sendable, CallMessage {
         self.peerAddress = try reader.plain(4)
         self.versionKnown = try reader.plain(5)
         self.drained = try reader.plain(6)
+        self.leaving = try reader.plain(7)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "address", 3: "alive", 4: "peer_address", 5: "version_known", 6: "drained"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "address", 3: "alive", 4: "peer_address", 5: "version_known", 6: "drained", 7: "leaving"] }
 }
 
 /// One replication group on the responding node.
@@ -639,6 +643,69 @@ public struct DrainNodeResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "groups_needing"] }
 }
 
+public struct DecommissionRequest: Hashable, Sendable, CallMessage {
+    /// The node's ID, its host name, the first label of that name, or one of its addresses. Required.
+    public var node: String = ""
+    /// Makes the call fail, instead of beginning again, if the decommission was cancelled.
+    public var watchOnly: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.watchOnly)
+        writer.plain(1, self.node)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.node = try reader.plain(1)
+        self.watchOnly = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "watch_only"] }
+}
+
+public struct ReadmitRequest: Hashable, Sendable, CallMessage {
+    /// The node, named as in DecommissionRequest. Required.
+    public var node: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.node)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.node = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node"] }
+}
+
+/// The progress of a decommission.
+public struct DecommissionResponse: Hashable, Sendable, CallMessage {
+    public var nodeID: UInt64 = 0
+    /// The number of shards of which the node still has a replica.
+    public var replicas: UInt32 = 0
+    /// True once the node is no member any more.
+    public var removed: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.removed)
+        writer.plain(2, self.replicas)
+        writer.plain(1, self.nodeID)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.nodeID = try reader.plain(1)
+        self.replicas = try reader.plain(2)
+        self.removed = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "replicas", 3: "removed"] }
+}
+
 /// Identifies the node whose progress is requested.
 public struct NodeProgressRequest: Hashable, Sendable, CallMessage {
     /// The node's ID. Required.
@@ -1014,6 +1081,8 @@ package enum ClusterMethods {
     package static let setNode = ProtocolMethod<SetNodeRequest, SetNodeResponse>(path: "/casecluster.v1.Cluster/SetNode")
     package static let removeNode = ProtocolMethod<RemoveNodeRequest, RemoveNodeResponse>(path: "/casecluster.v1.Cluster/RemoveNode")
     package static let drainNode = ProtocolMethod<DrainNodeRequest, DrainNodeResponse>(path: "/casecluster.v1.Cluster/DrainNode")
+    package static let decommissionNode = ProtocolMethod<DecommissionRequest, DecommissionResponse>(path: "/casecluster.v1.Cluster/DecommissionNode")
+    package static let readmitNode = ProtocolMethod<ReadmitRequest, DecommissionResponse>(path: "/casecluster.v1.Cluster/ReadmitNode")
     package static let nodeProgress = ProtocolMethod<NodeProgressRequest, NodeProgressResponse>(path: "/casecluster.v1.Cluster/NodeProgress")
     package static let load = ProtocolMethod<LoadRequest, LoadResponse>(path: "/casecluster.v1.Cluster/Load")
     package static let judgeClock = ProtocolMethod<JudgeClockRequest, JudgeClockResponse>(path: "/casecluster.v1.Cluster/JudgeClock")

@@ -137,22 +137,34 @@ extension SystemState {
         }
     }
 
-    /// Checks that the member supports the cluster's version and that its peer address is unique.
-    private func checkFits(_ member: Member) throws(SystemRefusal) {
+    /// Checks that the member supports the cluster's version and that its peer address is free. A
+    /// node with a key on record may take the address of its predecessors.
+    private func checkFits(_ member: Member, replacing lost: NodeID?) throws(SystemRefusal) {
         try checkKnows(member)
-        for other in activeMembers where other.id != member.id {
-            try Self.checkDistinct(member, from: other)
+        guard !isDecommissioned(member.peerAddress) else {
+            throw .invalid(
+                field: "member.peer_address",
+                reason: "is decommissioned: readmit it first"
+            )
+        }
+        for other in members where other.isActive && other.member.id != member.id {
+            let isReplaced = other.member.id == lost || other.successor != nil
+            if isReplaced, !member.publicKey.isEmpty { continue }
+            try Self.checkDistinct(member, from: other.member)
         }
     }
 
-    mutating func add(_ member: Member) throws(SystemRefusal) -> String {
+    mutating func add(
+        _ member: Member,
+        replacing lost: NodeID? = nil
+    ) throws(SystemRefusal) -> String {
         if let known = memberTable[member.id] {
             guard known.isActive, known.member == member else {
                 throw .exists(field: "member.id", id: "\(member.id)")
             }
             return "\(member.id)"
         }
-        try checkFits(member)
+        try checkFits(member, replacing: lost)
         guard memberTable.count < SystemLimits.membersEverMax else {
             throw .tooMany(field: "members ever", limit: UInt32(SystemLimits.membersEverMax))
         }
@@ -234,6 +246,53 @@ extension SystemState {
         return "\(id)"
     }
 
+    /// Begins to move a member's replicas to the others. Members leave one at a time, because a
+    /// shard that loses two planned voters at once may lose its quorum.
+    mutating func decommission(_ id: NodeID) throws(SystemRefusal) -> String {
+        guard var known = memberTable[id], known.isActive || known.isDecommissioned else {
+            throw .notFound(field: "node", id: "\(id)")
+        }
+        guard !known.isDecommissioned else { return "\(id)" }
+        if let other = members.first(where: { $0.isLeaving && heir(of: $0.member.id) != id }) {
+            throw .invalid(
+                field: "node",
+                reason: "must wait until node \(other.member.id) has left"
+            )
+        }
+        guard nodesForReplicas.count > SystemLimits.replicasTarget else {
+            throw .invalid(
+                field: "node",
+                reason:
+                    "can't leave, because \(SystemLimits.replicasTarget) nodes must remain: add another first"
+            )
+        }
+        known.isDecommissioned = true
+        store(.member(known))
+        meta.mapVersion += 1
+        return "\(id)"
+    }
+
+    /// Ends a decommission, or reverses a replacement: the successor then hands back to the member.
+    mutating func readmit(_ id: NodeID) throws(SystemRefusal) -> String {
+        guard var known = memberTable[id] else { throw .notFound(field: "node", id: "\(id)") }
+        guard known.isDecommissioned || known.isLeaving else { return "\(id)" }
+        if known.isActive, known.successor != nil {
+            if var last = heir(of: id).flatMap({ member($0) }) {
+                last.successor = id
+                store(.member(last))
+            }
+            known.successor = nil
+        }
+        known.isDecommissioned = false
+        store(.member(known))
+        meta.mapVersion += 1
+        return "\(id)"
+    }
+
+    func isDecommissioned(_ peerAddress: String) -> Bool {
+        members.contains { $0.isDecommissioned && $0.member.peerAddress == peerAddress }
+    }
+
     /// Adds `member` as the successor of a lost node. Idempotent, like `add`.
     mutating func replace(_ lost: NodeID, with member: Member) throws(SystemRefusal) -> String {
         guard var record = memberTable[lost] else {
@@ -249,7 +308,15 @@ extension SystemState {
         guard lost < member.id else {
             throw .invalid(field: "member.id", reason: "is not above the one it replaces")
         }
-        let id = try add(member)
+        // A reversed replacement must not close a circle.
+        guard
+            !sequence(first: member.id, next: { [self] in self.member($0)?.successor }).contains(
+                lost
+            )
+        else {
+            throw .exists(field: "member.id", id: "\(member.id)")
+        }
+        let id = try add(member, replacing: lost)
         record.successor = member.id
         store(.member(record))
         meta.mapVersion += 1

@@ -4,8 +4,11 @@ extension MemberRecord {
     /// True unless the member was removed.
     package var isActive: Bool { removedAt == nil }
 
-    /// True if the member is active and is not being replaced.
-    package var mayHoldReplicas: Bool { isActive && successor == nil }
+    /// True if the member is active and is not leaving.
+    package var mayHoldReplicas: Bool { isActive && !isLeaving }
+
+    /// True while the member is being replaced or decommissioned.
+    package var isLeaving: Bool { isActive && (successor != nil || isDecommissioned) }
 }
 
 extension ShardPlacement {

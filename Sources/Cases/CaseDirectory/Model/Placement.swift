@@ -56,10 +56,41 @@ package enum Placement {
             targets[position] = [stays ?? targets[position][0]]
         }
         loads.level(&targets) { state.shardMap[$0].hasArrived }
+        if zip(state.shardMap, targets).allSatisfy({ $0.hasArrived && $0.target == $1 }) {
+            while moveLeader(&targets, among: eligible) {}
+        }
         return zip(state.shardMap, targets).compactMap { placement, nodes in
             nodes == placement.target || nodes.isEmpty
                 ? nil : ShardTarget(shard: placement.shard, nodes: nodes)
         }
+    }
+
+    /// Moves one preferred leadership to a node that has at least two fewer, and returns false if
+    /// none can move. Only a replica can lead, so it may pass through nodes in between, each of
+    /// which takes one shard and gives another.
+    private static func moveLeader(_ targets: inout [[NodeID]], among nodes: [NodeID]) -> Bool {
+        let led = Dictionary(grouping: targets.indices) { targets[$0].first }
+        func count(_ node: NodeID) -> Int { led[node]?.count ?? 0 }
+        let least = nodes.map(count).min() ?? 0
+        for giver in nodes where count(giver) > least + 1 {
+            var paths: [(node: NodeID, steps: [(shard: Int, slot: Int)])] = [(giver, [])]
+            var next = 0
+            while next < paths.count {
+                let (node, steps) = paths[next]
+                if count(node) + 1 < count(giver) {
+                    for step in steps { targets[step.shard].swapAt(0, step.slot) }
+                    return true
+                }
+                for shard in led[node] ?? [] {
+                    for (slot, other) in targets[shard].enumerated()
+                    where !paths.contains(where: { $0.node == other }) {
+                        paths.append((other, steps + [(shard, slot)]))
+                    }
+                }
+                next += 1
+            }
+        }
+        return false
     }
 
     /// Updates a shard's planned nodes (`target`). Each node that is leaving the cluster is
@@ -145,9 +176,9 @@ extension SystemState {
 
     /// Follows the chain of replacements from `node` and returns the last node. Nil if that node
     /// may not hold replicas.
-    func heir(of node: NodeID) -> NodeID? {
+    package func heir(of node: NodeID) -> NodeID? {
         var next = node
-        // The loop ends because a successor always has a higher id than its predecessor.
+        // The loop ends because no command closes a circle of successors.
         while let record = member(next), let successor = record.successor { next = successor }
         return member(next)?.mayHoldReplicas == true ? next : nil
     }
@@ -169,10 +200,10 @@ extension SystemState {
             && Set(placement.learners) == Set(learnersWanted(of: placement))
     }
 
-    /// The nodes that are being replaced but are still members of at least one shard.
+    /// The nodes that are leaving but are still members of at least one shard.
     package var nodesLeaving: [NodeID] {
         members.filter { record in
-            record.isActive && record.successor != nil
+            record.isLeaving
                 && shardMap.contains { belongs(record.member.id, to: $0) }
         }.map(\.member.id)
     }

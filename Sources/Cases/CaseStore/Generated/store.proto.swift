@@ -921,16 +921,21 @@ package struct StoreDump: Hashable, Sendable, ProtoMessage {
     package var tables: [StoreDump.Table]
     /// The statements that create the indexes.
     package var indexes: [String]
+    /// The blocks with the keys of the table `chunks`. They tell which files a lost block held.
+    package var chunkKeys: [String]
 
     package init(
         tables: [StoreDump.Table] = [],
-        indexes: [String] = []
+        indexes: [String] = [],
+        chunkKeys: [String] = []
     ) {
         self.tables = tables
         self.indexes = indexes
+        self.chunkKeys = chunkKeys
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.chunkKeys)
         writer.repeated(2, self.indexes)
         writer.repeated(1, self.tables)
     }
@@ -938,12 +943,20 @@ package struct StoreDump: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.tables = try reader.repeated(1)
         self.indexes = try reader.repeated(2)
+        self.chunkKeys = try reader.repeated(3)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.tables == right.tables else { return false }
         guard left.indexes.hasSameBytes(as: right.indexes) else { return false }
+        guard left.chunkKeys.hasSameBytes(as: right.chunkKeys) else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.chunkKeys.isEmpty { needed = max(needed, 5) }
+        return needed
     }
 }
 

@@ -26,6 +26,18 @@ extension ShardReader {
         )
     }
 
+    /// Returns the digests of the contacts that were claimed from `time` on, each with its case.
+    package func claims(
+        since time: Timestamp
+    ) throws(StoreError) -> [(digest: [UInt8], caseID: CaseID)] {
+        try sql.all(
+            "SELECT digest, case_id FROM claims WHERE at >= ? AND case_id IS NOT NULL ORDER BY seq",
+            time
+        ) {
+            ($0.bytes(0), try $0.caseID(1))
+        }
+    }
+
     private func ids(
         where condition: String,
         then order: String = "",

@@ -60,13 +60,18 @@ package struct ShardReader {
         let state = try state()
         guard position >= state.feedFloor else { return .tooOld(last: state.feedPosition) }
         guard position <= state.feedPosition else { return .ahead(last: state.feedPosition) }
+        return .items(try changes(after: position, limit: limit))
+    }
+
+    /// Like `feed`, without its limit on age: the rows are the cases' histories, and stay for ever.
+    package func changes(after position: UInt64, limit: Int) throws(StoreError) -> [FeedItem] {
         let select =
             "SELECT head, names, position FROM changes WHERE position > ? ORDER BY position LIMIT ?"
         let items = try sql.all(select, position, Self.page(limit)) {
             try FeedItem($0.value(0), $0.value(1), position: $0.bits(2))
         }
         assert(items.first.map { $0.position == position + 1 } ?? true, "the feed has no gaps")
-        return .items(items)
+        return items
     }
 
     /// Returns a case's undelivered mails, ordered by entry.

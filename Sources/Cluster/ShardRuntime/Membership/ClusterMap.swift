@@ -23,9 +23,9 @@ package protocol ClusterMap: Sendable {
     /// True while a new target is due that the map does not show yet.
     var hasPendingMoves: Bool { get }
     var nodesForReplicas: [NodeID] { get }
-    /// The members that have a successor.
-    var nodesReplaced: [NodeID] { get }
-    /// The replaced members that still hold a shard's replica.
+    /// The members that are being replaced or decommissioned.
+    var nodesToRemove: [NodeID] { get }
+    /// Those of `nodesToRemove` that still hold a shard's replica.
     var nodesLeaving: [NodeID] { get }
     /// The node that an admin has told to lead nothing.
     var drainedNode: NodeID? { get }
@@ -48,7 +48,7 @@ package protocol ClusterMap: Sendable {
 package enum MembershipReport: Sendable {
     /// The shard had these members when it applied the entry at the index.
     case shard(ShardID, Configuration, LogIndex)
-    /// A replaced node holds no more replicas.
+    /// A leaving node holds no more replicas.
     case removed(NodeID)
 }
 

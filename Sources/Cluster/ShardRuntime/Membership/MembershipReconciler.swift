@@ -99,7 +99,7 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
                 return (voters, others + state.nodesLeaving)
             }
             step(system, seen, Self.catchingUpMax, wanted) { [self] capacity in
-                removeReplaced(seen) { next(capacity) }
+                removeEmptied(seen) { next(capacity) }
             }
         }
     }
@@ -198,15 +198,15 @@ package final class MembershipReconciler<Machine: RoutedMachine, System: SystemG
         propose(.shard(shard, now, status.applied), next)
     }
 
-    /// Removes a replaced node from the cluster once it holds no more replicas.
-    private func removeReplaced(_ status: RaftStatus, _ next: @escaping @Sendable () -> Void) {
+    /// Removes a leaving node from the cluster once it holds no more replicas.
+    private func removeEmptied(_ status: RaftStatus, _ next: @escaping @Sendable () -> Void) {
         let state = system.machine.state
         let leaving = state.nodesLeaving
-        let replaced = state.nodesReplaced.first {
+        let emptied = state.nodesToRemove.first {
             !leaving.contains($0) && !status.configuration.contains($0)
         }
-        guard status.isMembershipSettled, let replaced else { return next() }
-        propose(.removed(replaced), next)
+        guard status.isMembershipSettled, let emptied else { return next() }
+        propose(.removed(emptied), next)
     }
 
     private func propose(_ report: MembershipReport, _ next: @escaping @Sendable () -> Void) {

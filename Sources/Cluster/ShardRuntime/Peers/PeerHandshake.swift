@@ -12,8 +12,17 @@ package struct PeerHandshake: Sendable {
     /// The shared secret that authenticates nodes on unencrypted connections. Nil if certificates
     /// are used.
     package let secret: SHA256Digest?
+    /// Returns the public key that is on record for a node, or nothing.
+    private let publicKey: @Sendable (NodeID) -> [UInt8]
 
-    package init(cluster: [UInt8], node: NodeID, token: String, secret: SHA256Digest?) {
+    package init(
+        cluster: [UInt8],
+        node: NodeID,
+        token: String,
+        secret: SHA256Digest?,
+        publicKey: @escaping @Sendable (NodeID) -> [UInt8] = { _ in [] }
+    ) {
+        self.publicKey = publicKey
         self.cluster = cluster
         self.node = node
         self.token = token
@@ -35,6 +44,11 @@ package struct PeerHandshake: Sendable {
         guard let secret else {
             guard let node = PeerName.node(in: token, call.peer.identity) else {
                 throw RPCStatus(.permissionDenied, "the certificate names no node of \(token)")
+            }
+            // A former member may have the authority's key, and can then sign any name.
+            let key = publicKey(node)
+            guard key.isEmpty || key == call.peer.identity?.publicKey else {
+                throw RPCStatus(.permissionDenied, "the certificate's key is not node \(node)'s")
             }
             return node
         }

@@ -17,7 +17,7 @@ package final class PeerLinks: PeerTransport {
     }
 
     package let handshake: PeerHandshake
-    private let configured: [NodeID: String]
+    private let configured: Mutex<[NodeID: String]>
     private let tls: TLSContext?
     private let group: any EventLoopGroup
     private let logger: Logger
@@ -36,7 +36,7 @@ package final class PeerLinks: PeerTransport {
         logger: Logger
     ) {
         self.handshake = handshake
-        self.configured = configured
+        self.configured = Mutex(configured)
         self.tls = tls
         self.group = group
         self.logger = logger
@@ -46,12 +46,25 @@ package final class PeerLinks: PeerTransport {
     /// Sets the peers' addresses. Opens links to new peers, reconnects those whose address changed,
     /// and closes links to removed peers.
     package func update(_ addresses: [NodeID: String]) {
-        var wanted = addresses
-        wanted[handshake.node] = nil
+        relink(addresses, reopening: nil)
+    }
+
+    /// Also tries `address` for a peer that may have moved there.
+    package func found(_ node: NodeID, at address: String) {
+        guard link(node)?.address != address,
+            configured.withLock({ $0.updateValue(address, forKey: node) }) != address
+        else { return }
+        relink(nil, reopening: node)
+    }
+
+    private func relink(_ addresses: [NodeID: String]?, reopening: NodeID?) {
         let (started, ended) = state.withLock { state -> ([PeerLink], [PeerLink]) in
             guard !state.isStopped else { return ([], []) }
+            var wanted = addresses ?? state.links.mapValues(\.address)
+            wanted[handshake.node] = nil
             var ended: [PeerLink] = []
-            for (node, link) in state.links where wanted[node] != link.address {
+            for (node, link) in state.links where wanted[node] != link.address || node == reopening
+            {
                 ended.append(link)
                 state.links[node] = nil
             }
@@ -100,7 +113,7 @@ package final class PeerLinks: PeerTransport {
     }
 
     private func targets(_ node: NodeID, _ address: String) -> [RPCTarget] {
-        let other = configured[node].flatMap { $0 == address ? nil : $0 }
+        let other = configured.withLock { $0[node] }.flatMap { $0 == address ? nil : $0 }
         return [address, other].compactMap { $0 }.compactMap { address in
             guard let target = RPCTarget(address) else {
                 logger.error("invalid peer address", metadata: ["node": "\(node)"])

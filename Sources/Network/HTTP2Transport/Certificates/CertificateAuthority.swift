@@ -30,6 +30,11 @@ package struct CertificateRequest: Sendable {
     /// The validity period in days from now, 1 to 3,650.
     package var days: Int
 
+    /// Whether a certificate can hold this host name or IP address.
+    package static func isHost(_ text: String) -> Bool {
+        IPAddress.isValid(text) || X509Builder.isDNSName(text)
+    }
+
     /// Creates a request. The names are validated when the certificate is issued.
     package init(
         commonName: String,
@@ -63,7 +68,7 @@ package struct IssuedCertificate: Sendable {
 package struct CertificateAuthority: Sendable {
     /// The authority's certificate. Every node and client uses it as the trusted root.
     package let certificatePEM: [UInt8]
-    /// The authority's private key. Do not store it on the nodes.
+    /// The authority's private key.
     package let keyPEM: [UInt8]
 
     /// Loads an existing authority.
@@ -85,9 +90,10 @@ package struct CertificateAuthority: Sendable {
     /// - Throws: `.badRequest` with the name of the invalid field.
     package static func make(
         commonName: String,
-        days: Int
+        days: Int,
+        key: PrivateKey? = nil
     ) throws(TransportError) -> CertificateAuthority {
-        let key = try X509Builder.makeKey()
+        let key = try X509Builder.makeKey(key?.pem)
         defer { EVP_PKEY_free(key) }
         let builder = try X509Builder(commonName: commonName, key: key, days: days)
         try builder.setIssuer(nil)
@@ -101,12 +107,15 @@ package struct CertificateAuthority: Sendable {
         )
     }
 
-    /// Generates a key and signs a certificate for it.
+    /// Signs a certificate for `key`, or for a new key.
     ///
     /// - Throws: `.badRequest` with the name of the invalid field, or `.openSSL`.
-    package func issue(_ request: CertificateRequest) throws(TransportError) -> IssuedCertificate {
+    package func issue(
+        _ request: CertificateRequest,
+        for key: PrivateKey? = nil
+    ) throws(TransportError) -> IssuedCertificate {
         try withParsed { authority, authorityKey throws(TransportError) in
-            let key = try X509Builder.makeKey()
+            let key = try X509Builder.makeKey(key?.pem)
             defer { EVP_PKEY_free(key) }
             let builder = try X509Builder(
                 commonName: request.commonName,
@@ -148,6 +157,25 @@ package struct CertificateAuthority: Sendable {
                 throw .badCertificate("this authority has not signed it")
             }
             let builder = try X509Builder(renewing: found[0], days: days)
+            try builder.sign(with: authorityKey)
+            return try builder.pem()
+        }
+    }
+
+    /// Extends a certificate to `days` days from now, if less than a third of that is left. Its
+    /// start stays, so that a clock that is far ahead can't make it invalid for others.
+    /// - Returns: nil if it is not due, or another authority has signed it.
+    package func extendIfDue(_ text: [UInt8], days: Int) throws(TransportError) -> [UInt8]? {
+        try withParsed { _, authorityKey throws(TransportError) -> [UInt8]? in
+            let found = try PEM.certificates(text)
+            defer { for certificate in found { X509_free(certificate) } }
+            defer { OpenSSLErrors.clear() }
+            let left = X509Fields.seconds(X509_get0_notAfter(found[0])) - Int64(time(nil))
+            guard left < Int64(days) * 86_400 / 3, X509_verify(found[0], authorityKey) == 1 else {
+                return nil
+            }
+            let builder = try X509Builder(renewing: found[0], days: days)
+            try builder.keepStart(of: found[0])
             try builder.sign(with: authorityKey)
             return try builder.pem()
         }

@@ -53,7 +53,16 @@ final class X509Builder {
         else { throw .openSSL(OpenSSLErrors.take()) }
     }
 
-    static func makeKey() throws(TransportError) -> OpaquePointer {
+    /// Makes the certificate valid from the same time as `old`.
+    func keepStart(of old: OpaquePointer) throws(TransportError) {
+        guard X509_set1_notBefore(certificate, X509_get0_notBefore(old)) == 1 else {
+            throw .openSSL(OpenSSLErrors.take())
+        }
+    }
+
+    /// Returns the key in the PEM `text`, or a new one.
+    static func makeKey(_ text: [UInt8]? = nil) throws(TransportError) -> OpaquePointer {
+        if let text { return try PEM.key(text) }
         OpenSSLErrors.clear()
         guard let key = shim_EVP_P256_key() else { throw .openSSL(OpenSSLErrors.take()) }
         return key
@@ -161,7 +170,9 @@ final class X509Builder {
     }
 
     func sign(with key: OpaquePointer) throws(TransportError) {
-        guard X509_sign(certificate, key, EVP_sha256()) > 0 else {
+        // Ed25519 has its hash built in.
+        let digest = EVP_PKEY_get_id(key) == EVP_PKEY_ED25519 ? nil : EVP_sha256()
+        guard X509_sign(certificate, key, digest) > 0 else {
             throw .openSSL(OpenSSLErrors.take())
         }
     }

@@ -38,7 +38,7 @@ extension TLSMaterial {
 extension CertificateValidity {
     fileprivate init(_ certificate: OpaquePointer, from source: PEMSource) {
         file = source.name
-        subject = PeerIdentity(certificate: certificate).commonName ?? ""
+        subject = X509Fields.commonName(X509_get_subject_name(certificate)) ?? ""
         notBefore = X509Fields.seconds(X509_get0_notBefore(certificate))
         notAfter = X509Fields.seconds(X509_get0_notAfter(certificate))
     }

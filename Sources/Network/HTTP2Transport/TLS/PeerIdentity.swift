@@ -16,6 +16,8 @@ package struct PeerIdentity: Sendable, Hashable {
     package let uris: [String]
     /// The subject alternative names that are IP addresses, as text.
     package let addresses: [String]
+    /// The certificate's public key, in DER. Empty if it can't be read.
+    package let publicKey: [UInt8]
 }
 
 extension PeerIdentity {
@@ -39,7 +41,8 @@ extension PeerIdentity {
             commonName: name?.utf8.contains(0) == true ? nil : name,
             dnsNames: dnsNames,
             uris: uris,
-            addresses: addresses
+            addresses: addresses,
+            publicKey: X509Fields.publicKey(X509_get0_pubkey(certificate))
         )
     }
 }
@@ -57,6 +60,14 @@ package enum X509Fields {
             let kind = shim_names_get(names, index, &bytes, &count)
             return (kind, [UInt8](UnsafeBufferPointer(start: bytes, count: Int(max(0, count)))))
         }
+    }
+
+    /// Returns the public part of a key in DER, or nothing if it can't be encoded.
+    static func publicKey(_ key: OpaquePointer?) -> [UInt8] {
+        var bytes: UnsafeMutablePointer<UInt8>?
+        let count = i2d_PUBKEY(key, &bytes)
+        defer { CRYPTO_free(bytes, nil, 0) }
+        return [UInt8](UnsafeBufferPointer(start: bytes, count: Int(max(0, count))))
     }
 
     /// Converts `time` to seconds since 1970. Returns 0 if it is invalid.

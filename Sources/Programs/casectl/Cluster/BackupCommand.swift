@@ -13,9 +13,9 @@ struct BackupCommand: AsyncParsableCommand {
 
             EXAMPLES
               export AWS_ACCESS_KEY_ID=... AWS_SECRET_ACCESS_KEY=...
-              casectl backup create s3://backups/cases --key-file backup.key
-              casectl backup create /mnt/backup
-              casectl backup verify
+              casectl backup create s3://backups/cases
+              casectl backup create /mnt/backup --encrypt
+              casectl backup verify --rescue-file rescue.json
             """,
         subcommands: [Create.self, Status.self, Verify.self, Stop.self]
     )
@@ -24,7 +24,7 @@ struct BackupCommand: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract: "Start the backup, and wait for its first copies.",
             discussion:
-                "Run it again to change options or credentials; only new data is copied. Interrupting the command does not stop the backup."
+                "Run it again to change options or credentials; only new data is copied. Interrupting the command does not stop the backup. S3 takes AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN; without them, each node uses its own role."
         )
 
         @Argument(
@@ -32,8 +32,14 @@ struct BackupCommand: AsyncParsableCommand {
         ) var target: String
         @Option(
             help:
-                "Encrypt with the key in this file, which is created if it is missing. A restore needs it."
+                "Encrypt with the key in this file, which is created if it is missing."
         ) var keyFile: String?
+        @Flag(
+            inversion: .prefixedNo,
+            help:
+                "Encrypt with a key that the cluster makes. Default: as before; a new backup if it is in S3."
+        )
+        var encrypt: Bool?
         @Option(help: "How far back a restore can reach, such as 90d. Default: as before, or 30d.")
         var keep: String?
         @Option(help: "The S3 server's URL. Default: AWS_ENDPOINT_URL, else Amazon's.")
@@ -57,8 +63,17 @@ struct BackupCommand: AsyncParsableCommand {
                 guard status.problems.isEmpty else {
                     throw Failure(.badInput, "the backup is not complete; the nodes keep trying")
                 }
+                if !status.encrypted {
+                    Terminal.note(
+                        "Warning: the backup is not encrypted, so anyone who can read it can read all cases. Use --encrypt, with a new folder."
+                    )
+                }
                 Terminal.note(
-                    "The backup goes on by itself. Keep these apart from it and from the cluster: \(keyFile.map { "\($0), and " } ?? "")a node's secret.keys if you have mailboxes."
+                    """
+                    The backup goes on by itself. Now copy rescue.json from a node's data directory to a safe place, apart from \
+                    cluster and backup\(status.encrypted && keyFile == nil ? ": without it the backup can't be restored" : "").
+                    Prove your copy with: casectl backup verify --rescue-file FILE
+                    """
                 )
             }
         }
@@ -66,6 +81,7 @@ struct BackupCommand: AsyncParsableCommand {
         private func request() throws -> CreateBackupRequest {
             let environment = ProcessInfo.processInfo.environment
             var backup = CreateBackupRequest()
+            backup.encrypt = encrypt
             backup.keep = keep.flatMap { TimeSpan($0) }?.milliseconds ?? 0
             if target.contains("://") {
                 backup.target.location = target
@@ -73,6 +89,7 @@ struct BackupCommand: AsyncParsableCommand {
                 backup.target.region = region ?? environment["AWS_REGION"] ?? ""
                 backup.target.accessKey = environment["AWS_ACCESS_KEY_ID"] ?? ""
                 backup.secret = environment["AWS_SECRET_ACCESS_KEY"] ?? ""
+                backup.sessionToken = environment["AWS_SESSION_TOKEN"] ?? ""
             } else {
                 backup.target.location = Files.absolute(target)
             }
@@ -81,7 +98,7 @@ struct BackupCommand: AsyncParsableCommand {
                 let key = (0..<SealedBytes.keyBytes).map { _ in UInt8.random(in: .min ... .max) }
                 try Files.create(keyFile, with: Hex.encode(key) + "\n")
                 Terminal.note(
-                    "A new key is in \(keyFile). Without it the backup can't be restored."
+                    "A new key is in \(keyFile)."
                 )
             }
             backup.key = try Files.secret(in: keyFile)
@@ -110,13 +127,31 @@ struct BackupCommand: AsyncParsableCommand {
             abstract:
                 "Run a drill: restore the backup on the coordinator's disk, and verify every case.",
             discussion:
-                "The drill reads the whole backup and changes nothing. It also runs by itself once a week. The command exits with 65 if the drill fails."
+                "The drill reads the whole backup names each damaged or missing object, and repairs it from its spare. It also runs by itself once a week. The command exits with 65 if the drill finds anything."
         )
 
+        private static let rescueBytesMax = 64 << 10
+
+        @Option(
+            help:
+                "Your copy of a node's rescue.json, or -. Fails unless it has all that a restore needs."
+        )
+        var rescueFile: String?
         @OptionGroup var global: GlobalOptions
 
         func run() async throws {
             try await Session.run(global) { session in
+                if let rescueFile {
+                    let content = try Files.read(rescueFile, bytesMax: Self.rescueBytesMax)
+                    try await session.client.backups.checkRescueFile(
+                        String(decoding: content, as: UTF8.self)
+                    )
+                    Terminal.note("The rescue file is complete and up to date.")
+                } else {
+                    Terminal.note(
+                        "This does not check your copy of the rescue file: --rescue-file does."
+                    )
+                }
                 let status = try await session.follow(session.client.backups.verify()) {
                     $0.isDrilling ? $0.drillText : nil
                 }
@@ -125,7 +160,7 @@ struct BackupCommand: AsyncParsableCommand {
                     throw Failure(
                         .badInput,
                         status.drill.foundDamage
-                            ? "the backup is damaged: run casectl backup create again, which copies everything anew"
+                            ? "the backup is damaged: run casectl backup create again, which copies everything anew, and then verify again"
                             : "the drill failed"
                     )
                 }
@@ -207,6 +242,7 @@ extension BackupStatus {
             lines.add("DAMAGED", "some times before \(Times.utc(damagedBeforeMs))")
         }
         lines.add("drill", drillText)
+        if !drill.completed.isEmpty { lines.add("added by it", drill.completed) }
         if verifiedAtMs != drill.finishedAt.rawValue {
             lines.add("last passed", Times.text(verifiedAtMs))
         }

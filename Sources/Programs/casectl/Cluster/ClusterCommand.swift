@@ -124,6 +124,7 @@ extension StatusResponse {
                 node.peerAddress,
                 node.alive ? "yes" : "NO",
                 "\(leads) of \(groups.count)" + (node.drained ? ", DRAINED" : "")
+                    + (node.leaving ? ", LEAVING" : "")
             )
         }
         var replicas = Table([

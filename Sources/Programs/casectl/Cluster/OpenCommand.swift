@@ -38,6 +38,13 @@ struct OpenCommand: AsyncParsableCommand {
                     now = try await session.client.backups.openCluster(dryRun: true)
                 }
             }
+            if !dryRun, before.stage == .closed,
+                try await session.client.backups.status().target == nil
+            {
+                Terminal.note(
+                    "This cluster has no backup yet. Start one in a new folder: casectl backup create TARGET"
+                )
+            }
             let unread = now.mailboxes.map {
                 "\($0) can't be read: see casectl mailbox list. Its lost email follows once it can\n"
             }

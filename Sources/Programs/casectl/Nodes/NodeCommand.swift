@@ -6,8 +6,13 @@ import FoundationEssentials
 struct NodeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "node",
-        abstract: "Add nodes, drain them, change their addresses and replace lost ones.",
-        subcommands: [Join.self, Correct.self, Remove.self, Replace.self, Drain.self, Undrain.self]
+        abstract: "Drain and decommission nodes, or add and replace them by hand.",
+        discussion:
+            "A node that is started with --peers joins, and replaces its predecessor, by itself.",
+        subcommands: [
+            Drain.self, Undrain.self, Decommission.self, Readmit.self, Join.self, Correct.self,
+            Remove.self, Replace.self,
+        ]
     )
 
     struct Join: SessionCommand {

@@ -287,6 +287,12 @@ package struct BackupCopy: Hashable, Sendable, ProtoMessage {
         self.previous = try reader.plain(3)
         self.dump = try reader.plain(4)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.dump.versionNeeded)
+        return needed
+    }
 }
 
 /// The cases that have been erased. A restore erases them again, even if it returns to a time before

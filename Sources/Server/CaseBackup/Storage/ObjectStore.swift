@@ -44,7 +44,10 @@ struct DirectoryStore: ObjectStore {
         guard file.st_mode & S_IFMT == S_IFREG, file.st_size <= BackupLimits.objectBytesMax else {
             throw Damage("\(path) is too large, or is not a file")
         }
-        return Array(try Data(contentsOf: URL(filePath: path)))
+        do { return Array(try Data(contentsOf: URL(filePath: path))) } catch {
+            guard try isThere(path) else { return nil }
+            throw Damage("\(path) can't be read")
+        }
     }
 
     func list(_ folder: String) throws -> [String] {

@@ -5,7 +5,7 @@ import Primitives
 import Synchronization
 
 /// Reads and writes the objects of one backup. Each object is either encrypted or protected by a
-/// checksum. `Protocol/Specs/backup.md` specifies the format. Every method blocks its thread.
+/// checksum, and all but those of large files have a spare. `Protocol/Specs/backup.md` specifies the format. Every method blocks its thread.
 package struct Repository: Sendable {
     /// The first byte of a stored object, which says whether the object is encrypted.
     private enum Envelope: UInt8 {
@@ -18,31 +18,37 @@ package struct Repository: Sendable {
         let time: Timestamp
         let folder: String
         let name: String
+        /// False if the object or its spare is missing.
+        let isComplete: Bool
 
         var path: String { "\(folder)/\(name)" }
     }
 
+    /// The end of the name of a block that holds a part of one large file.
+    static let fileSuffix = ".file"
+    private static let spare = "spare"
+
     package let location: String
-    let objects: any ObjectStore
+    /// The objects whose spare had to be used.
+    package let findings = Findings()
+    private let objects: any ObjectStore
     private let key: [UInt8]
 
-    /// Checks the arguments without contacting the target. `key` has 64 hexadecimal digits, or is
+    /// Checks the arguments without contacting the target. The key has 64 hexadecimal digits, or is
     /// empty for no encryption.
     /// With `retriesLonger`, a failed S3 request is repeated for a minute instead of a second.
     package init(
-        _ target: BackupTarget,
-        secret: String,
-        key: String,
+        _ target: RescueFile.Backup,
         retriesLonger: Bool = false
     ) throws {
-        guard let key = Hex.decode(key), [0, SealedBytes.keyBytes].contains(key.count) else {
+        guard let key = Hex.decode(target.key), [0, SealedBytes.keyBytes].contains(key.count) else {
             throw BackupError(
                 "the key must have 64 hexadecimal digits, as from: openssl rand -hex 32"
             )
         }
         (location, self.key) = (target.location, key)
         if location.hasPrefix(S3Store.scheme) {
-            objects = try S3Store(target, secret: secret, retriesLonger: retriesLonger)
+            objects = try S3Store(target, retriesLonger: retriesLonger)
         } else if location.hasPrefix("/") {
             objects = DirectoryStore(root: location)
         } else {
@@ -63,15 +69,60 @@ package struct Repository: Sendable {
                 + SHA256Digest(authenticating: body, key: Array(name.utf8)).bytes + body
             : [Envelope.encrypted.rawValue]
                 + SealedBytes.seal(body, key: digest(Array(name.utf8)), nonce: nonce)
-        try objects.put(bytes, as: name)
+        // The spare is written last and removed first, so a spare without its object is damage.
+        for place in places(of: name) { try objects.put(bytes, as: place) }
     }
 
-    /// Throws `Damage` if the object is missing or was changed.
-    func get<Message: ProtoMessage>(_ name: String) throws -> Message {
-        guard let bytes = try objects.get(name) else {
-            throw Damage("\(location)/\(name) is missing")
+    func remove(_ name: String) throws {
+        for place in places(of: name).reversed() { try objects.remove(place) }
+    }
+
+    private func places(of name: String) -> [String] {
+        name.hasSuffix(Self.fileSuffix) ? [name] : [name, "\(Self.spare)/\(name)"]
+    }
+
+    private func read(
+        _ name: String,
+        at place: String
+    ) throws -> Result<(stored: [UInt8], body: [UInt8]), Damage> {
+        do {
+            guard let bytes = try objects.get(place) else {
+                throw Damage("\(location)/\(place) is missing", isMissing: true)
+            }
+            guard let body = open(bytes, name) else {
+                throw Damage("\(location)/\(place) is damaged")
+            }
+            return .success((bytes, body))
+        } catch let damage as Damage { return .failure(damage) }
+    }
+
+    /// Reads an object, or else its spare.
+    private func read(_ name: String) throws -> (stored: [UInt8], body: [UInt8]) {
+        let first = try read(name, at: name)
+        guard case .failure = first, let place = places(of: name).dropFirst().first,
+            case .success(let spare) = try read(name, at: place)
+        else { return try first.get() }
+        // Both may have been written since the first attempt.
+        if case .failure(let damage) = try read(name, at: name) { findings.add(damage, of: name) }
+        return spare
+    }
+
+    /// Reads an object and its spare, and repairs the one from the other. Throws `Damage` if neither
+    /// can be read. Damage goes to `findings`, and a missing spare to `completed`.
+    func repair(_ name: String, completed: Findings) throws {
+        guard case .success((let good, _)) = try read(name, at: name) else {
+            return try objects.put(read(name).stored, as: name)
         }
-        guard let body = open(bytes, name) else { throw Damage("\(location)/\(name) is damaged") }
+        for place in places(of: name).dropFirst() {
+            guard case .failure(let damage) = try read(name, at: place) else { continue }
+            try objects.put(good, as: place)
+            (damage.isMissing ? completed : findings).add(damage, of: name)
+        }
+    }
+
+    /// Throws `Damage` if the object and its spare are missing or were changed.
+    func get<Message: ProtoMessage>(_ name: String) throws -> Message {
+        let body = try read(name).body
         do { return try Message(decoding: body) } catch {
             guard error.isUnknown else { throw Damage("\(location)/\(name) is damaged: \(error)") }
             throw BackupError("\(location)/\(name) needs a newer casenode: \(error)")
@@ -108,27 +159,61 @@ package struct Repository: Sendable {
 
     // MARK: Manifest and heads
 
+    /// Reads the manifest. If it is lost with its spare, a head stands in for it, which names no
+    /// cluster. The key is blamed only if it opens no head and no copy either.
     package func manifest() throws -> BackupManifest {
-        guard let bytes = try objects.get("manifest") else {
+        let damage: Damage
+        do { return try get("manifest") } catch let found as Damage { damage = found }
+        let heads = try headNames()
+        for name in heads {
+            guard case .success(let head) = try attempt(name) as Result<BackupHead, _>,
+                (2...ShardID.countMax + 1).contains(head.groups.count)
+            else { continue }
+            // The target may have come back since the first attempt.
+            if case .success(let found) = try attempt("manifest") as Result<BackupManifest, _> {
+                return found
+            }
+            findings.add(damage, of: "manifest")
+            return BackupManifest(
+                begunAt: head.begunAt,
+                clusterCreatedAt: .zero,
+                shardCount: UInt32(head.groups.count - 1)
+            )
+        }
+        let copies = try copies(of: .system).suffix(2).map(\.path)
+        for name in copies {
+            guard case .success = try attempt(name) as Result<BackupCopy, _> else { continue }
+            throw Damage("\(damage), and so are its spare and all heads")
+        }
+        let stored = try (copies + heads + places(of: "manifest")).compactMap(objects.get)
+        guard !stored.isEmpty else {
             throw BackupError("\(location) holds no backup, or is not mounted on this machine")
         }
-        if let body = open(bytes, "manifest") { return try BackupManifest(decoding: body) }
-        let reason =
-            switch (bytes.first.flatMap(Envelope.init), key.isEmpty) {
-            case (.encrypted, true): "is encrypted: give its key with --key-file"
-            case (.encrypted, false): "was encrypted with another key"
-            case (.plain, false): "is not encrypted: leave out --key-file, or choose a new folder"
-            default: "has a damaged manifest"
-            }
-        throw BackupError("\(location) \(reason)")
+        switch (stored.lazy.compactMap { $0.first.flatMap(Envelope.init) }.first, key.isEmpty) {
+        case (.encrypted, true):
+            throw BackupError(
+                "\(location) is encrypted: give its key with --rescue-file or --key-file"
+            )
+        case (.encrypted, false): throw BackupError("\(location) was encrypted with another key")
+        case (.plain, false):
+            throw BackupError(
+                "\(location) is not encrypted: leave out the key, or choose a new folder"
+            )
+        default: throw damage
+        }
     }
 
     /// Marks an empty backup location as belonging to `cluster`. If the location is not empty,
     /// checks that it already belongs to that cluster.
+    /// `present` identifies the cluster's present backup, whose lost manifest is written again.
     /// - Returns: the time at which the backup was started, which also identifies it.
-    package func claim(for cluster: ClusterIdentity, at now: Timestamp) throws -> Timestamp {
+    package func claim(
+        for cluster: ClusterIdentity,
+        present: Timestamp?,
+        at now: Timestamp
+    ) throws -> Timestamp {
         let names = try objects.list("")
-        guard names.isEmpty || names.contains("manifest") else {
+        guard names.isEmpty || names.contains("manifest") || names.contains("heads") else {
             throw BackupError("\(location) holds other files: choose an empty folder")
         }
         let found = names.isEmpty ? nil : try manifest()
@@ -138,16 +223,16 @@ package struct Repository: Sendable {
             clusterCreatedAt: cluster.createdAt,
             shardCount: cluster.shardCount
         )
-        guard found ?? own == own else {
+        guard found ?? own == own || found?.cluster == [] && own.begunAt == present else {
             throw BackupError(
                 "\(location) holds the backup of another cluster: choose an empty folder. A restored cluster counts as a new one"
             )
         }
-        if found == nil { try put(own, as: "manifest") }
+        try put(own, as: "manifest")
         // Write and delete a test object. Otherwise a missing delete permission would go unnoticed
         // for weeks, until old backup data first expires.
         try put(own, as: "probe")
-        try objects.remove("probe")
+        try remove("probe")
         return own.begunAt
     }
 
@@ -156,8 +241,8 @@ package struct Repository: Sendable {
     /// progress until that node writes a new record.
     func head(of manifest: BackupManifest, nodes: [NodeID]? = nil) throws -> BackupHead {
         var merged = BackupHead(begunAt: manifest.begunAt, shardCount: Int(manifest.shardCount))
-        for node in try nodes?.map(\.description) ?? objects.list("heads") {
-            if case .success(let head) = try attempt("heads/\(node)") as Result<BackupHead, _> {
+        for name in try nodes?.map({ "heads/\($0)" }) ?? headNames() {
+            if case .success(let head) = try attempt(name) as Result<BackupHead, _> {
                 merged.merge(head)
             }
         }
@@ -165,6 +250,8 @@ package struct Repository: Sendable {
     }
 
     // MARK: Folders
+
+    func headNames() throws -> [String] { try list("heads").map(\.path) }
 
     func copies(of group: GroupID) throws -> [Dated] { try list("copies/\(group.rawValue)") }
 
@@ -174,7 +261,7 @@ package struct Repository: Sendable {
 
     /// Calls `body` with each day's log segments within `period`. Stops when `body` returns false.
     func segments(in period: ClosedRange<Timestamp>, _ body: ([Dated]) throws -> Bool) throws {
-        for day in try objects.list("entries") where day >= Self.day(period.lowerBound) {
+        for day in try names(in: "entries").map(\.key) where day >= Self.day(period.lowerBound) {
             let all = try list("entries/\(day)")
             guard try body(all.filter { period.contains($0.time) }),
                 all.allSatisfy({ $0.time <= period.upperBound })
@@ -184,29 +271,22 @@ package struct Repository: Sendable {
 
     static func day(_ time: Timestamp) -> Substring { time.description.prefix { $0 != "T" } }
 
+    /// Returns the sorted names in a folder and its spare, each with the number of those that have it.
+    private func names(in folder: String) throws -> [(key: String, value: Int)] {
+        let names = try places(of: folder).flatMap(objects.list)
+        return Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +).sorted { $0.key < $1.key }
+    }
+
     private func list(_ folder: String) throws -> [Dated] {
-        try objects.list(folder).compactMap { name in
+        try names(in: folder).compactMap { name, count in
             Int64(name.prefix { $0 != "-" }).map {
-                Dated(time: Timestamp(rawValue: $0), folder: folder, name: name)
+                Dated(
+                    time: Timestamp(rawValue: $0),
+                    folder: folder,
+                    name: name,
+                    isComplete: count == places(of: name).count
+                )
             }
-        }
-    }
-}
-
-/// An object of a backup is missing or was changed.
-package struct Damage: Error, CustomStringConvertible {
-    package let description: String
-    /// The group whose copy can't be used, or nil if the damage is elsewhere.
-    package let group: GroupID?
-
-    init(_ description: String, group: GroupID? = nil) {
-        (self.description, self.group) = (description, group)
-    }
-
-    /// Runs `body`, which reads a copy of `group`, and adds the group to any damage that it finds.
-    static func inCopy<Value>(of group: GroupID, _ body: () throws -> Value) throws -> Value {
-        do { return try body() } catch let damage as Damage {
-            throw Damage(damage.description, group: group)
         }
     }
 }

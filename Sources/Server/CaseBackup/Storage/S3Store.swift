@@ -34,11 +34,10 @@ final class S3Store: ObjectStore {
     /// The folder with a final slash, or empty for the whole bucket.
     private let prefix: String
     private let region: String
-    private let accessKey: String
-    private let secret: String
+    private let credentials: S3CredentialSource
     private let idle = Mutex<[Connection]>([])
 
-    init(_ target: BackupTarget, secret: String, retriesLonger: Bool) throws {
+    init(_ target: RescueFile.Backup, retriesLonger: Bool) throws {
         attemptsMax = retriesLonger ? 9 : 3
         let parts = target.location.dropFirst(Self.scheme.count).split(separator: "/")
         region = target.region.isEmpty ? "us-east-1" : target.region
@@ -58,14 +57,15 @@ final class S3Store: ObjectStore {
         guard let server = endpoint.wholeMatch(of: #/(https?://[^/@?#\s]+)/?/#)?.1 else {
             throw BackupError("the endpoint must be a server, as https://s3.example.com")
         }
-        guard !target.accessKey.isEmpty, !secret.isEmpty else {
-            throw BackupError(
-                "S3 needs an access key: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"
+        credentials = try S3CredentialSource(
+            S3Credentials(
+                accessKey: target.accessKey,
+                secret: target.secret,
+                sessionToken: target.sessionToken
             )
-        }
+        )
         bucketURL = "\(server)/\(bucket)"
         prefix = parts.dropFirst().map { "\($0)/" }.joined()
-        (accessKey, self.secret) = (target.accessKey, secret)
     }
 
     func put(_ bytes: [UInt8], as name: String) throws {
@@ -104,7 +104,7 @@ final class S3Store: ObjectStore {
 
     /// Returns the text of every XML element called `name`. No unescaping is needed, because the
     /// names of backup objects contain no special XML characters.
-    private static func elements(_ name: String, _ xml: String) -> [String] {
+    static func elements(_ name: String, _ xml: String) -> [String] {
         xml.components(separatedBy: "<\(name)>").dropFirst().map { String($0.prefix { $0 != "<" }) }
     }
 
@@ -115,7 +115,12 @@ final class S3Store: ObjectStore {
         _ body: [UInt8] = [],
         attempt: Int = 1
     ) throws -> [UInt8]? {
-        let (code, status, response) = perform(method, bucketURL + path, body)
+        let (code, status, response) = perform(
+            method,
+            bucketURL + path,
+            body,
+            try credentials.current()
+        )
         if code == CURLE_OK, (200..<300).contains(status) { return response }
         let isTransient = code != CURLE_OK || status >= 500 || status == 429
         if isTransient, attempt < attemptsMax {
@@ -129,6 +134,9 @@ final class S3Store: ObjectStore {
         case "NoSuchBucket": reason = "there is no such bucket"
         case "InvalidAccessKeyId", "SignatureDoesNotMatch":
             reason = "the server refused the access key or its secret"
+        case "ExpiredToken", "InvalidToken":
+            reason =
+                "the temporary credentials have expired or are invalid: give new ones, or give the nodes a role"
         case "AccessDenied":
             reason = "the access key must be allowed to list, read, write and delete"
         case "PermanentRedirect", "AuthorizationHeaderMalformed":
@@ -142,7 +150,8 @@ final class S3Store: ObjectStore {
     private func perform(
         _ method: String,
         _ url: String,
-        _ body: [UInt8]
+        _ body: [UInt8],
+        _ credentials: S3Credentials
     ) -> (code: CURLcode, status: Int, body: [UInt8]) {
         let connection = idle.withLock { $0.popLast() } ?? Connection()
         defer { idle.withLock { $0.append(connection) } }
@@ -150,14 +159,17 @@ final class S3Store: ObjectStore {
         ccurl_set_text(handle, CURLOPT_URL, url)
         ccurl_set_text(handle, CURLOPT_CUSTOMREQUEST, method)
         ccurl_set_text(handle, CURLOPT_AWS_SIGV4, "aws:amz:\(region):s3")
-        ccurl_set_text(handle, CURLOPT_USERNAME, accessKey)
-        ccurl_set_text(handle, CURLOPT_PASSWORD, secret)
+        ccurl_set_text(handle, CURLOPT_USERNAME, credentials.accessKey)
+        ccurl_set_text(handle, CURLOPT_PASSWORD, credentials.secret)
         ccurl_set_number(handle, CURLOPT_LOW_SPEED_LIMIT, 1)
         ccurl_set_number(handle, CURLOPT_LOW_SPEED_TIME, Self.stalledSecondsMax)
-        let headers = [
-            "x-amz-content-sha256: \(SHA256Digest(hashing: body))",
-            "content-type: application/octet-stream",
-        ]
+        let headers =
+            [
+                "x-amz-content-sha256: \(SHA256Digest(hashing: body))",
+                "content-type: application/octet-stream",
+            ]
+            + (credentials.sessionToken.isEmpty
+                ? [] : ["x-amz-security-token: \(credentials.sessionToken)"])
         return Curl.request(
             handle,
             headers: headers,

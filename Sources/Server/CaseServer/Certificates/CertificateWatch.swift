@@ -35,15 +35,19 @@ final class CertificateWatch: Sendable {
 
     private let logger: Logger
     private let now: @Sendable () -> Int64
+    private let ownFolder: String?
     private let state = Mutex(State())
 
-    /// `now` is the wall clock's time in seconds since 1970.
+    /// `now` is the wall clock's time in seconds since 1970. The node's own certificates in
+    /// `ownFolder` are renewed.
     init(
         logger: Logger,
+        ownFolder: String? = nil,
         now: @escaping @Sendable () -> Int64 = { Int64(Date().timeIntervalSince1970) }
     ) {
         self.logger = logger
         self.now = now
+        self.ownFolder = ownFolder
     }
 
     /// Adds a TLS context to watch. Ignores nil.
@@ -106,9 +110,15 @@ final class CertificateWatch: Sendable {
         if isRenewed || isDue { warn(contexts) }
     }
 
+    /// Renews the node's own certificates if they are due. Returns the error, which `poll` reports.
+    @discardableResult func renewOwn() -> String {
+        do { try ownFolder.map(NodeTLS.renewIfDue) } catch { return "\(error)" }
+        return ""
+    }
+
     private func reload(_ contexts: [TLSContext]) -> Bool {
         var isRenewed = false
-        var complaint = ""
+        var complaint = renewOwn()
         // Reload servers before clients, and do not let a client load a file that a server failed
         // to load (for example, because the private key is not renewed yet). Otherwise the web UI's
         // RPC client would trust only the node's new certificate, while the server still presents

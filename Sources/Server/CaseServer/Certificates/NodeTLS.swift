@@ -47,29 +47,55 @@ enum NodeTLS {
     /// node has new host names. Never replaces a certificate that an operator installed.
     static func makeIfMissing(_ path: String, hosts: [String]) throws {
         guard access(path + "/node.pem", F_OK) != 0 else { return try renameIfNeeded(path, hosts) }
-        // Build in a temporary directory and rename it, so that an interrupted first start leaves
-        // no partial result.
-        let temporary = path + ".new"
-        let files = FileManager.default
-        if files.fileExists(atPath: temporary) { try files.removeItem(atPath: temporary) }
-        try files.createDirectory(
-            atPath: temporary,
-            withIntermediateDirectories: false,
-            attributes: [.posixPermissions: 0o700]
-        )
-        let authority = try CertificateAuthority.make(
-            commonName: "CaseCluster local authority",
-            days: authorityDays
-        )
-        try PEMFiles.write(certificate: authority.certificatePEM, to: temporary + "/ca.pem")
-        try PEMFiles.write(key: authority.keyPEM, to: temporary + "/ca.key")
-        try issue(authority, temporary, hosts)
-        guard rename(temporary, path) == 0 else {
-            throw DataDirectoryError.io(path: path, reason: String(cString: strerror(errno)))
+        if access(path + "/ca.pem", F_OK) != 0 { try install(makeAuthority(), in: path) }
+        guard let authority = try authority(in: path) else {
+            throw DataDirectoryError.damaged(path: path, reason: "has neither node.pem nor ca.key")
+        }
+        try DataDirectory.mark(path + "/node.names", true)
+        try issue(authority, path, hosts)
+    }
+
+    static func makeAuthority() throws -> CertificateAuthority {
+        try .make(commonName: "CaseCluster local authority", days: authorityDays)
+    }
+
+    /// Returns the authority in a folder, or nil if its certificate or its key is missing.
+    static func authority(in path: String) throws -> CertificateAuthority? {
+        guard access(path + "/ca.key", R_OK) == 0,
+            let key = try DataDirectory.contents(path + "/ca.key"),
+            let certificate = try DataDirectory.contents(path + "/ca.pem")
+        else { return nil }
+        return try CertificateAuthority(certificatePEM: certificate, keyPEM: key)
+    }
+
+    /// Makes `authority` the node's own, and drops the certificates of any other. `ca.pem` is
+    /// written last, so an interrupted call leaves no authority.
+    static func install(_ authority: CertificateAuthority, in path: String) throws {
+        guard try self.authority(in: path)?.keyPEM != authority.keyPEM else { return }
+        try DataDirectory.makeDirectoryDurably(path)
+        for name in ["node.pem", "peer.pem", "ca.pem"] {
+            try DataDirectory.removeDurably("\(path)/\(name)")
+        }
+        try DataDirectory.writeDurably(authority.keyPEM, to: path + "/ca.key", mode: 0o600)
+        try DataDirectory.writeDurably(authority.certificatePEM, to: path + "/ca.pem", mode: 0o644)
+    }
+
+    /// Renews the certificates that the node's own authority has signed, in the last third of their
+    /// lifetime. The keys stay.
+    static func renewIfDue(in path: String) throws {
+        guard let authority = try authority(in: path) else { return }
+        for (name, days) in [
+            ("ca", authorityDays), ("node", certificateDays), ("peer", certificateDays),
+        ] {
+            let file = "\(path)/\(name).pem"
+            guard let old = try DataDirectory.contents(file),
+                let new = try authority.extendIfDue(old, days: days)
+            else { continue }
+            try DataDirectory.writeDurably(new, to: file, mode: 0o644)
         }
     }
 
-    /// Issues the node's certificate and key. The file `node.names` is written last, to mark
+    /// Issues the node's certificate and key. The file `node.names` is filled last, to mark
     /// completion. If the process is interrupted before that, the next start issues both again.
     private static func issue(
         _ authority: CertificateAuthority,
@@ -93,17 +119,11 @@ enum NodeTLS {
     }
 
     private static func renameIfNeeded(_ path: String, _ hosts: [String]) throws {
-        let files = FileManager.default
-        guard files.fileExists(atPath: path + "/node.names"),
-            files.fileExists(atPath: path + "/ca.key")
-        else { return }
-        let text = try String(contentsOfFile: path + "/node.names", encoding: .utf8)
-        let names = text.split(separator: "\n").map(String.init)
-        guard !Set(hosts).isSubset(of: names) else { return }
-        let authority = try CertificateAuthority(
-            certificatePEM: Array(try Data(contentsOf: URL(filePath: path + "/ca.pem"))),
-            keyPEM: Array(try Data(contentsOf: URL(filePath: path + "/ca.key")))
-        )
+        guard let text = try DataDirectory.contents(path + "/node.names") else { return }
+        let names = String(decoding: text, as: UTF8.self).split(separator: "\n").map(String.init)
+        guard !Set(hosts).isSubset(of: names), let authority = try authority(in: path) else {
+            return
+        }
         try issue(authority, path, hosts + names)
     }
 }

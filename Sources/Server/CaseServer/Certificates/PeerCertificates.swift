@@ -39,8 +39,7 @@ enum PeerCertificates {
             guard isAlone else { return nil }
             try NodeTLS.makeIfMissing(directory.tlsPath, hosts: hosts)
             guard access(files.authorityKey, R_OK) == 0 else { return nil }
-            let name = PeerName.of(directory.nodeID, in: configuration.clusterToken)
-            try make(files, name: name)
+            try make(configuration, directory)
         }
         return .certificates(
             certificate: .file(files.certificate),
@@ -79,18 +78,25 @@ enum PeerCertificates {
         var key: String { directory + "/peer.key" }
     }
 
-    private static func make(_ files: Files, name: String) throws {
-        let authority = try CertificateAuthority(
-            certificatePEM: Array(try Data(contentsOf: URL(filePath: files.authority))),
-            keyPEM: Array(try Data(contentsOf: URL(filePath: files.authorityKey)))
-        )
+    /// Issues the node's peer certificate with its own authority, for `key` or for a new key.
+    static func make(
+        _ configuration: NodeConfiguration,
+        _ directory: DataDirectory,
+        key: PrivateKey? = nil
+    ) throws {
+        let files = Files(directory: directory.tlsPath)
+        let name = PeerName.of(directory.nodeID, in: configuration.clusterToken)
+        guard let authority = try NodeTLS.authority(in: files.directory) else {
+            throw DataDirectoryError.damaged(path: files.authority, reason: "is missing")
+        }
         let issued = try authority.issue(
             CertificateRequest(
                 commonName: "casenode",
                 dnsNames: [name],
                 usage: .both,
                 days: NodeTLS.certificateDays
-            )
+            ),
+            for: key
         )
         // Write the key first. If the process stops between the two writes, the next start finds no
         // certificate and generates both files again.

@@ -6,6 +6,32 @@ import ShardRuntime
 extension NodeOption {
     /// The options for cluster membership and peer connections.
     static let cluster: [NodeOption] = [
+        NodeOption(
+            name: "peers",
+            unit: "HOST[:PORT],...",
+            help: """
+                nodes of the cluster, the same on every node; PORT is a node's --listen-port, by \
+                default this node's. An empty node joins them, or replaces the node that had its name
+                """,
+            render: { $0.peers.joined(separator: ",") },
+            apply: { configuration, value in
+                configuration.peers = value.lowercased().split { $0 == "," || $0.isWhitespace }.map(
+                    String.init
+                )
+                return nil
+            }
+        ),
+        text(
+            "cluster-secret-file",
+            "path",
+            \.clusterSecretPath,
+            "a file with the secret that admits a node (openssl rand -hex 32), or the rescue file; goes with --peers, and is read again when it changes"
+        ),
+        flag(
+            "bootstrap",
+            \.mayBootstrap,
+            "found a new cluster if all --peers are up and empty; give it at the first start only"
+        ),
         number(
             "node-id",
             "id",
@@ -101,7 +127,7 @@ extension NodeOption {
             help:
                 """
                 the address advertised to clients, and to nodes that join a single node; empty: \
-                listen-host (or this node's host in initial-members or join) and listen-port
+                listen-host (or this node's name in peers, initial-members or join) and listen-port
                 """,
             render: { $0.advertise },
             apply: { configuration, value in

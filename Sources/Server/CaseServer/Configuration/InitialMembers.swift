@@ -7,6 +7,8 @@ package struct InitialMember: Hashable, Sendable {
     package let id: NodeID
     /// The `host:port` at which other nodes reach this node.
     package let peerAddress: String
+    /// The node's public key, if an admission has named it.
+    var publicKey: [UInt8] = []
 }
 
 /// Parses and formats member lists of the form `1=host:port,2=host:port,3=host:port`.

@@ -1,3 +1,4 @@
+import HTTP2Transport
 import Primitives
 import RPC
 import ShardRuntime
@@ -27,6 +28,10 @@ extension NodeConfiguration {
         if RPCTarget(advertise)?.isEverywhere == true {
             throw invalid("advertise", "clients can't connect to \(advertise): use a host name")
         }
+        if let name = furtherHosts.first(where: { !CertificateRequest.isHost($0) }) {
+            throw invalid("certificate-hosts", "'\(name)' is no host name or address")
+        }
+        try validateAdmission()
         try validatePeers()
     }
 
@@ -101,7 +106,7 @@ extension NodeConfiguration {
         )
     }
 
-    private func invalid(_ option: String, _ reason: String) -> ConfigurationError {
+    func invalid(_ option: String, _ reason: String) -> ConfigurationError {
         ConfigurationError(option: option, reason: reason)
     }
 
@@ -116,6 +121,10 @@ extension NodeConfiguration {
         LogRetention(segmentBytes: logSegmentBytes, retainedBytes: retainedLogBytes)
     }
 
+    var furtherHosts: [String] {
+        certificateHosts.split { $0 == "," || $0.isWhitespace }.map(String.init)
+    }
+
     /// True if connections to other nodes use mutual TLS.
     var hasPeerTLS: Bool {
         !(peerCertificatePath.isEmpty && peerKeyPath.isEmpty && peerRootsPath.isEmpty)
@@ -124,10 +133,9 @@ extension NodeConfiguration {
     /// The ID of the cluster that this node is configured to create or join. Nil if neither
     /// `initialMembers` nor `join` is set.
     var expectedCluster: [UInt8]? {
-        guard initialMembers.isEmpty else {
-            return InitialMembers.clusterID(token: clusterToken, initialMembers)
-        }
-        return join.isEmpty ? nil : Hex.decode(clusterID)
+        guard clusterID.isEmpty else { return Hex.decode(clusterID) }
+        return initialMembers.isEmpty
+            ? nil : InitialMembers.clusterID(token: clusterToken, initialMembers)
     }
 
     /// This node's entry in `initialMembers` or `join`.

@@ -28,6 +28,15 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var keyPath = ""
     /// The root certificates for verifying clients. If empty, no client certificate is requested.
     package var clientRootsPath = ""
+    /// Further names and addresses for the certificate that the node makes, separated by commas.
+    package var certificateHosts = ""
+    /// Nodes of the cluster, each as `host` or `host:port`. If set, `Admission` finds `nodeID`,
+    /// `initialMembers`, `join` and `clusterID`.
+    package var peers: [String] = []
+    /// The file with the secret that admits a node.
+    package var clusterSecretPath = ""
+    /// Allows `peers` to found a cluster if all of them are empty.
+    package var mayBootstrap = false
     /// This node's ID. If 0, the ID stored in the data directory is used, or 1 for a new
     /// single-node cluster.
     package var nodeID = 0
@@ -155,7 +164,7 @@ extension NodeOption {
                 "listen-host",
                 "address",
                 \.listenHost,
-                "the address to listen on for clients; 0.0.0.0 for all interfaces"
+                "the address to listen on for clients; 0.0.0.0 for all interfaces, which is the default with --peers on other machines"
             ),
             number(
                 "listen-port",
@@ -201,6 +210,12 @@ extension NodeOption {
                 "the node's certificate; empty: the node makes its own in <data>/tls"
             ),
             text("key", "PEM file", \.keyPath, "the certificate's key"),
+            text(
+                "certificate-hosts",
+                "NAME,...",
+                \.certificateHosts,
+                "further names for the certificate that the node makes, such as a load balancer's"
+            ),
             text(
                 "client-roots",
                 "PEM file",
@@ -398,6 +413,10 @@ extension NodeConfiguration {
             // tls node` is valid for both.
             (peerCertificatePath, peerKeyPath) = (certificatePath, keyPath)
         }
+        let isHostGiven = NodeOption.all.contains { option in
+            option.name == "listen-host" && sources.contains { $0.value(option) != nil }
+        }
+        if !isHostGiven, peerTargets.contains(where: { !$0.isLoopback }) { listenHost = "0.0.0.0" }
         try validate()
     }
 }

@@ -14,6 +14,8 @@ package enum SidePort: Equatable, Sendable, LosslessStringConvertible {
     package static let operationsOffset = 90
     /// The offset from the client port to a single node's peer port (7400 to 7410).
     package static let peerOffset = 10
+    /// The offset from the client port to the port for admission (7400 to 7420).
+    static let admissionOffset = 20
     /// The offset from the client port to the web UI's port (7400 to 7480).
     package static let consoleOffset = 80
 

@@ -28,6 +28,11 @@ extension MetricSources {
             "Mailboxes of the cluster whose last read failed.",
             state.mailboxes.count { !$0.problem.isEmpty }
         )
+        page.gauge(
+            "casecluster_webhooks_failing",
+            "Webhooks of the cluster whose events can't be delivered.",
+            state.webhookProblems.count
+        )
     }
 
     func addSearch(to page: inout MetricPage) {

@@ -31,6 +31,8 @@ final class NodeHealth: Sendable {
     }
 
     private let phase = Mutex(Phase.starting)
+    /// The reasons why an empty node is not admitted yet.
+    let admissionProblems = Mutex<[String]>([])
 
     /// Records that the node has recovered and is listening.
     func started(_ running: Running) {
@@ -93,6 +95,7 @@ final class NodeHealth: Sendable {
         switch phase.withLock({ $0 }) {
         case .starting:
             ["the node is starting: it is recovering its data or waiting for its cluster"]
+                + admissionProblems.withLock { $0 }
         case .stopping: ["the node is stopping"]
         case .running(let running): running.objections
         }
@@ -104,6 +107,15 @@ extension NodeHealth.Running {
         var objections: [String] = []
         if context.system.machine.state.drainedNode == context.node {
             objections.append("the node is drained: casectl node undrain \(context.node) ends that")
+        }
+        for leaving in context.system.machine.state.members where leaving.isLeaving {
+            if leaving.member.id == context.node, leaving.isDecommissioned {
+                objections.append("the node is decommissioned")
+            }
+            // A rolling restart must not go on while shards lack their third replica.
+            if leaving.successor == context.node {
+                objections.append("the node is still taking over from node \(leaving.member.id)")
+            }
         }
         if !context.isDirectoryCurrent {
             objections.append(

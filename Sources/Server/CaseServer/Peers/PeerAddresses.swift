@@ -10,7 +10,8 @@ import RPC
 ///
 /// If `--join` has changed since the last start, this node takes its own address from that option
 /// and records it. If `--join` is unchanged, the recorded address wins, because it may be newer.
-/// The list of initial members is used only until addresses are recorded.
+/// The list of initial members is used only until addresses are recorded. A node with `--peers` always
+/// records the name that it has now.
 struct PeerAddresses {
     /// The addresses of the other nodes.
     let others: [NodeID: String]
@@ -68,7 +69,8 @@ struct PeerAddresses {
             own = RPCTarget(host: Self.host(parts), port: listenPort)
             return
         }
-        let isMoved = try Self.isMoved(parts, recorded)
+        if let named = configuration.ownPeerAddress { addresses[node] = named }
+        let isMoved = try configuration.ownPeerAddress != nil || Self.isMoved(parts, recorded)
         for member in known where member.id != node || !isMoved {
             addresses[member.id] = member.peerAddress
         }
@@ -94,7 +96,9 @@ struct PeerAddresses {
     /// Returns the host name by which peers reach this machine, derived from the node's options.
     private static func host(_ parts: NodeAssembly) -> String {
         let given = parts.configuration.peerListenHost
-        let isUse = !given.isEmpty && !RPCTarget(host: given, port: 0).isEverywhere
+        let isUse =
+            parts.configuration.peers.isEmpty && !given.isEmpty
+            && !RPCTarget(host: given, port: 0).isEverywhere
         return isUse ? given : RPCTarget(parts.clientAddress)?.host ?? "127.0.0.1"
     }
 

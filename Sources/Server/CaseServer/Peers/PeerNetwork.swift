@@ -92,13 +92,19 @@ final class PeerNetwork: Sendable {
         self.addresses = addresses
         self.listening = listening
         group = parts.group
-        join = (parts.configuration.join, parts.directory.joinPath)
+        join = (
+            parts.configuration.peers.isEmpty ? parts.configuration.join : [],
+            parts.directory.joinPath
+        )
         logger = parts.logger
         let handshake = PeerHandshake(
             cluster: parts.directory.clusterID,
             node: node,
             token: parts.configuration.clusterToken,
-            secret: secret
+            secret: secret,
+            publicKey: { [system = parts.systemMachine, isOwn = !parts.configuration.hasPeerTLS] in
+                isOwn ? system.version.state.member($0)?.member.publicKey ?? [] : []
+            }
         )
         let links = PeerLinks(
             handshake: handshake,
@@ -120,8 +126,9 @@ final class PeerNetwork: Sendable {
             belongs: { [system = parts.systemMachine] node, group in
                 // Every member has a replica of the system group.
                 guard let shard = group.shard else { return true }
-                let state = system.version.state
-                return state.placement(of: shard).map { state.belongs(node, to: $0) } ?? false
+                let version = system.version
+                guard let placement = version.state.placement(of: shard) else { return false }
+                return version.state.belongs(node, to: placement)
             }
         )
         self.links = links
@@ -229,7 +236,11 @@ final class PeerNetwork: Sendable {
 
     /// Registers this node's client and peer addresses with the cluster, and retries until they are
     /// recorded.
-    func register(_ context: ServiceContext, clientAddress: String) -> Task<Void, Never> {
+    func register(
+        _ context: ServiceContext,
+        clientAddress: String,
+        publicKey: [UInt8]
+    ) -> Task<Void, Never> {
         let (node, own) = (node, addresses.needsRecording ? ownAddress : nil)
         return Task {
             while !Task.isCancelled {
@@ -238,6 +249,9 @@ final class PeerNetwork: Sendable {
                 wanted.clientAddress = clientAddress
                 if let own { wanted.peerAddress = own }
                 wanted.versionKnown = context.system.machine.versionKnown
+                if context.system.machine.state.clusterVersion >= 5, !publicKey.isEmpty {
+                    wanted.publicKey = publicKey
+                }
                 guard wanted != known else { return rememberJoin() }
                 let command = StampedSystemCommand(at: .zero, command: .updateMember(wanted))
                 let isDone = await withCheckedContinuation { continuation in

@@ -9,7 +9,8 @@ package struct NodeRemoved: Error, Equatable, Sendable, CustomStringConvertible 
     package var description: String {
         """
         node \(node) was removed from its cluster and stops: other nodes hold its replicas. Its \
-        data directory is of no use any more; start a new node under a new id with --join
+        data directory is of no use any more; a node with an empty one can join under a new id, \
+        under a decommissioned name after casectl node readmit
         """
     }
 }

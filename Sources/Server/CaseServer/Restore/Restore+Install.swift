@@ -24,10 +24,13 @@ extension Restore {
         var cut: Timestamp?
         /// The members of the new cluster. If empty, this node is the only member.
         var members: [InitialMember] = []
-        var erasures = ErasedCases()
         var isReadOnly = false
         var keepsTokens = false
         var acceptsMissingShards = false
+        /// The shards that were restored without their damaged attachments.
+        var lackingFiles: Set<GroupID> = []
+        var later = LaterChanges()
+        var damage: [String] = []
     }
 
     /// The name of a token file that is created when a backup is restored read-only. The token
@@ -70,8 +73,10 @@ extension Restore {
             members: members,
             keepsTokens: outcome.keepsTokens
         )
+        let (removals, revocations) = outcome.later.commands(for: system.state)
+        let repeated = removals + revocations
         let ends =
-            "\(system.applied.index) \(shards.map(\.state.appliedIndex)) \(shards.flatMap(\.erased))"
+            "\(system.applied.index) \(shards.map(\.state.appliedIndex)) \(shards.flatMap(\.erased)) \(repeated.map(\.encodedBytes))"
         let id = try clusterID(of: inputs.encodedBytes + ends.utf8, isAlone: members.count == 1)
         let commands =
             try [
@@ -81,7 +86,7 @@ extension Restore {
                     members: members,
                     keepsTokens: outcome.keepsTokens
                 )
-            ] + (outcome.isReadOnly ? addReader(id) : [])
+            ] + repeated + (outcome.isReadOnly ? addReader(id) : [])
         let payloads = commands.map {
             StampedSystemCommand(at: restoration.latest, command: $0).encodedBytes
         }
@@ -128,6 +133,9 @@ extension Restore {
                 )
             },
             erasedAgain: shards.flatMap(\.erased).count,
+            removedAgain: removals.count,
+            damage: outcome.damage,
+            lostAttachments: shards.flatMap(\.lacking).map(\.description),
             mailboxesToSignIn: system.state.mailboxes.filter { keys.open($0.secret) == nil }.map(
                 \.address
             ),
@@ -191,28 +199,43 @@ extension Restore {
         _ target: ShardTarget,
         _ outcome: Outcome,
         _ system: SystemState
-    ) throws -> (target: ShardTarget, state: ShardState, erased: [CaseID], isMissing: Bool) {
+    ) throws -> (
+        target: ShardTarget, state: ShardState, erased: [CaseID], lacking: [CaseID], isMissing: Bool
+    ) {
         let store = try ShardStore(
             at: directory.location(of: GroupID(shard: target.shard), in: storePath),
-            shard: target.shard
+            shard: target.shard,
+            configuration: .forScans
         )
-        let before = store.state
-        let erased = try outcome.erasures.ids.filter { id in
+        let (group, before) = (GroupID(shard: target.shard), store.state)
+        let gone = Set(outcome.later.erasures.ids)
+        let lost =
+            try outcome.lackingFiles.contains(group)
+            ? store.dropLostFiles().filter { !gone.contains($0.caseID) } : []
+        let notes = try lost.compactMap { id, file in
+            try store.read { reader throws(StoreError) in
+                try RestoreNotes.lostFile(file, of: id, in: reader, system)
+            }.map { (caseID: id, command: $0) }
+        }
+        let numbers = (outcome.later.claims[group] ?? []).flatMap {
+            FormerCases.commands(for: $0.digest, in: $0.caseID, isErased: gone.contains($0.caseID))
+        }
+        let erased = try outcome.later.erasures.ids.filter { id in
             try id.shard == target.shard
                 && store.read { reader throws(StoreError) in try reader.record(id) }?.isErased
                     == false
         }
-        let profiles = try outcome.erasures.profiles.filter { id in
+        let profiles = try outcome.later.erasures.profiles.filter { id in
             try id.shard == target.shard
                 && store.read { reader throws(StoreError) in try reader.profile(id) } != nil
         }
-        let redactions = try outcome.erasures.redactions.filter { past in
+        let redactions = try outcome.later.erasures.redactions.filter { past in
             try past.caseID.shard == target.shard && !erased.contains(past.caseID)
                 && store.read { reader throws(StoreError) in try reader.isUndone(past) }
         }
         let reason = "It was erased after the time to which the cluster was restored."
         let erasures: [ShardCommand] =
-            [.raiseVersion(Self.version(system))]
+            [.raiseVersion(Self.version(system))] + notes.map(\.command) + numbers
             + erased.map { Self.command(.erase(reason: reason), on: $0, key: "\($0)") }
         let commands =
             erasures + profiles.map { ShardCommand.eraseProfile($0) }
@@ -230,7 +253,9 @@ extension Restore {
             switch refusal {
             // The restored case is in the Trash, or its cluster is older than redactions. The guide
             // names both. A whole message may also have gone before its attachment.
-            case .wrongStatus(.redact, _), .needsVersion, .alreadyDone(.redact): break
+            case .wrongStatus(.redact, _), .wrongStatus(.note, _), .needsVersion,
+                .alreadyDone(.redact):
+                break
             default: throw refusal
             }
         }
@@ -238,7 +263,7 @@ extension Restore {
             lastNight: system.lastNight?.number ?? 0,
             directoryVersion: system.directoryVersion
         )
-        return (target, store.state, erased, before.appliedIndex == .zero)
+        return (target, store.state, erased, notes.map(\.caseID), before.appliedIndex == .zero)
     }
 
     /// Returns the command that erases or redacts. The command contains no personal data, so the

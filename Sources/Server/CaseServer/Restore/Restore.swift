@@ -49,8 +49,10 @@ package struct Restore: Sendable {
     package func run(
         from repository: Repository,
         at time: Timestamp?,
+        rescue: RescueFile,
         secretKeys: String?,
         replaces: Bool,
+        trustsLists: Bool,
         isReadOnly: Bool,
         acceptsMissingShards: Bool
     ) throws -> RestoreReport {
@@ -80,63 +82,88 @@ package struct Restore: Sendable {
                     )
                 }
             }
-            let restorer = try rebuild(from: repository, at: time, acceptsMissingShards, scratch)
-            return try install(
-                Outcome(
-                    cut: restorer.time,
-                    members: configuration.initialMembers,
-                    erasures: restorer.laterErasures(),
-                    isReadOnly: isReadOnly,
-                    acceptsMissingShards: acceptsMissingShards
-                )
+            try directory.secretKeys().add(rescue.secretKeys.map { Array($0) })
+            let (restorer, fallbacks) = try rebuild(
+                from: repository,
+                at: time,
+                acceptsMissingShards,
+                scratch
             )
+            var outcome = Outcome(
+                cut: restorer.time,
+                members: configuration.initialMembers,
+                isReadOnly: isReadOnly,
+                acceptsMissingShards: acceptsMissingShards
+            )
+            outcome.lackingFiles = Set(fallbacks.filter { $0.value == .withoutLostFiles }.keys)
+            let shards = restorer.groups.filter { $0 != .system && fallbacks[$0] != .noCopy }
+            outcome.later = try LaterChanges(
+                restorer,
+                shards: shards,
+                isLatest: time == nil,
+                trustsLists: trustsLists,
+                progress
+            )
+            outcome.damage = repository.findings.take() + outcome.later.damage
+            if !isReadOnly, let authority = try rescue.certificateAuthority() {
+                try NodeTLS.install(authority, in: directory.tlsPath)
+            }
+            return try install(outcome)
         }
     }
 
-    /// Rebuilds all stores. If a group's copy is damaged, starts again with the copy before it. If
-    /// that is damaged too, gives the shard up, provided that the operator has accepted this.
+    /// Rebuilds all stores. If a group's copy is damaged, tries the copy before it, and then the
+    /// newest without its damaged attachments. If that fails too, gives the shard up, provided that
+    /// the operator has accepted this.
     private func rebuild(
         from repository: Repository,
         at time: Timestamp?,
         _ acceptsMissingShards: Bool,
         _ scratch: Scratch
-    ) throws -> Restorer {
-        var (fallbacks, first): ([GroupID: Restorer.Fallback], [GroupID: Damage]) = ([:], [:])
+    ) throws -> (Restorer, [GroupID: Restorer.Fallback]) {
+        var (time, fallbacks, done): (_, [GroupID: Restorer.Fallback], Set<GroupID>) = (
+            time, [:], []
+        )
+        try Scratch.empty(storePath)
         while true {
+            var found: [Damage]
             do {
-                return try rebuild(from: repository, at: time, fallbacks, scratch)
-            } catch let damage as Damage {
-                guard let group = damage.group else { throw damage }
-                guard let newest = first[group] else {
-                    progress("\(damage); trying an older copy")
-                    (fallbacks[group], first[group]) = (.olderCopy, damage)
-                    continue
+                try Scratch.empty(scratch.path)
+                let restorer = try Restorer(
+                    repository,
+                    at: time,
+                    fallbacks: fallbacks,
+                    scratch: scratch,
+                    progress: progress
+                )
+                time = restorer.time
+                let groups = restorer.groups.filter {
+                    fallbacks[$0] != .noCopy && !done.contains($0)
                 }
-                guard let shard = group.shard else { throw newest }
-                guard acceptsMissingShards else {
+                found = try rebuild(groups, with: restorer)
+                if found.isEmpty { return (restorer, fallbacks) }
+                done.formUnion(Set(groups).subtracting(found.compactMap(\.group)))
+            } catch let damage as Damage { found = [damage] }
+            for damage in found {
+                guard let group = damage.group else { throw damage }
+                switch (fallbacks[group], group.shard) {
+                case (nil, _):
+                    progress("\(damage); trying an older copy")
+                    fallbacks[group] = .olderCopy
+                case (.olderCopy, _): fallbacks[group] = .withoutLostFiles
+                case (_, nil): throw damage
+                case _ where acceptsMissingShards: fallbacks[group] = .noCopy
+                case (_, let shard?):
                     throw BackupError(
-                        "\(newest): try an earlier --at, or give up the cases of shard \(shard) with --accept-missing-shards"
+                        "\(damage): try an earlier --at, or give up the cases of shard \(shard) with --accept-missing-shards"
                     )
                 }
-                fallbacks[group] = .noCopy
             }
         }
     }
 
-    private func rebuild(
-        from repository: Repository,
-        at time: Timestamp?,
-        _ fallbacks: [GroupID: Restorer.Fallback],
-        _ scratch: Scratch
-    ) throws -> Restorer {
-        for path in [storePath, scratch.path] { try Scratch.empty(path) }
-        let restorer = try Restorer(
-            repository,
-            at: time,
-            fallbacks: fallbacks,
-            scratch: scratch,
-            progress: progress
-        )
+    /// Returns the damage of each group that could not be rebuilt.
+    private func rebuild(_ groups: [GroupID], with restorer: Restorer) throws -> [Damage] {
         let shards = Int(restorer.manifest.shardCount)
         guard [shards, NodeConfiguration().shardCount].contains(configuration.shardCount) else {
             throw ConfigurationError(
@@ -144,12 +171,15 @@ package struct Restore: Sendable {
                 reason: "the backup has \(shards), which is fixed"
             )
         }
-        let groups = restorer.groups.filter { fallbacks[$0] != .noCopy }
-        _ = try groups.map(threads: BackupLimits.fetchesMax) { group in
-            try restorer.rebuild(group, at: directory.location(of: group, in: storePath))
+        return try groups.map(threads: BackupLimits.fetchesMax) { group -> Damage? in
+            let location = directory.location(of: group, in: storePath)
+            do { try restorer.rebuild(group, at: location) } catch let damage as Damage {
+                try SnapshotInstaller(location: location, kind: StoreKind(group)).removeStore()
+                return damage
+            }
             progress("\(group) is restored")
-        }
-        return restorer
+            return nil
+        }.compactMap(\.self)
     }
 
     /// Creates a single-node cluster from this node's own data. Applies every entry in the log,
@@ -265,6 +295,12 @@ package struct RestoreReport: Encodable {
     /// The number of cases that the restore erased again, because they had been erased after the
     /// time in `restoredTo`.
     package let erasedAgain: Int
+    /// The number of customers whom the restore removed again.
+    package let removedAgain: Int
+    /// The damaged or missing objects that the restore has worked around.
+    package let damage: [String]
+    /// The cases that have lost an attachment.
+    package let lostAttachments: [String]
     /// The mailboxes whose secret this node can't decrypt.
     package let mailboxesToSignIn: [String]
     /// True if the data had an older cluster version, which the former program needs.

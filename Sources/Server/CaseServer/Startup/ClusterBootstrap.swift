@@ -48,20 +48,22 @@ struct ClusterBootstrap {
             if isFounded { break }
             try await found()
         }
-        if isFirst { try dropUnusedToken() }
+        if isFirst, parts.configuration.peers.isEmpty { try dropUnusedToken() }
         try markFounded()
     }
 
     /// Waits until this joining node has received the system group's state, which lists it as a
     /// member.
     private func beTakenIn() async throws {
-        if !isFounded {
+        if !isFounded, parts.configuration.peers.isEmpty {
             parts.logger.notice(
                 "waiting to join the cluster: run casectl node join with an admin token",
                 metadata: ["node": "\(parts.directory.nodeID)"]
             )
         }
-        while !isFounded { try await Task.sleep(for: .milliseconds(Self.pauseMilliseconds)) }
+        while system.machine.state.member(parts.directory.nodeID) == nil {
+            try await Task.sleep(for: .milliseconds(Self.pauseMilliseconds))
+        }
         try markFounded()
     }
 
@@ -140,7 +142,8 @@ struct ClusterBootstrap {
                 id: founder.id,
                 peerAddress: founder.peerAddress,
                 clientAddress: founder.id == node ? address : founder.peerAddress,
-                versionKnown: system.machine.versionKnown
+                versionKnown: system.machine.versionKnown,
+                publicKey: founder.publicKey
             )
         }
     }

@@ -64,6 +64,8 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
 /// A node's data directory: its lock, its identity and the paths of its files.
 ///
 ///     identity          the node and cluster ids as text, written once
+///     admission         the node's id and fellow members, if `--peers` found them: see `AdmissionFiles`
+///     rescue.json       all that a restore or a new node needs, mode 0600: see `RescueFile`
 ///     join              the member addresses last given with `--join`
 ///     lock              held while a node runs
 ///     admin.token       an admin token created by this node, mode 0600
@@ -136,10 +138,8 @@ final class DataDirectory: Sendable {
     ) throws(DataDirectoryError) {
         precondition(newClusterID.count == 16)
         self.path = path
-        try Self.makeDirectoryDurably(path)
         let identityPath = path + "/identity"
-        if try Self.isForeign(path) { throw .foreign(path: path) }
-        let descriptor = try Self.takeLock(path)
+        let descriptor = try Self.lock(path)
         do throws(DataDirectoryError) {
             try Self.moveRestoredIn(path)
             let known = access(identityPath, F_OK) == 0 ? try Self.readIdentity(identityPath) : nil
@@ -177,6 +177,16 @@ final class DataDirectory: Sendable {
         access(foundedPath, F_OK) == 0 || access(storePath + "/system.sqlite", F_OK) == 0
     }
 
+    /// Throws after an unfinished restore. Otherwise the node would bootstrap an empty cluster, and
+    /// the data would appear to be lost.
+    func requireNoUnfinishedRestore() throws(DataDirectoryError) {
+        guard !hasData, access(restoringPath, F_OK) == 0 else { return }
+        throw .damaged(
+            path: path,
+            reason: "holds an unfinished restore: run casenode restore again"
+        )
+    }
+
     /// Opens and locks the directory of a stopped node.
     static func existing(at path: String) throws -> DataDirectory {
         guard access(path + "/identity", F_OK) == 0 else {
@@ -195,9 +205,7 @@ final class DataDirectory: Sendable {
     func secretKeys() throws(DataDirectoryError) -> SecretKeys {
         let file = path + "/secret.keys"
         do {
-            let stored =
-                access(file, F_OK) == 0 ? try Data(contentsOf: URL(filePath: file)) : Data()
-            return try SecretKeys(stored: Array(stored)) {
+            return try SecretKeys(stored: Self.contents(file) ?? []) {
                 try Self.writeDurably($0, to: file, mode: 0o600)
             }
         } catch {
@@ -236,7 +244,8 @@ final class DataDirectory: Sendable {
     private static func moveRestoredIn(_ path: String) throws(DataDirectoryError) {
         func exists(_ name: String) -> Bool { access("\(path)/\(name)", F_OK) == 0 }
         guard exists("restored") else { return }
-        for name in ["founded", "join", "clock-step", "admin.token"] where exists(name) {
+        for name in ["founded", "join", "admission", "rescue.json", "clock-step", "admin.token"]
+        where exists(name) {
             try move(name, to: "replaced/\(name)", in: path)
         }
         for name in ["log", "store", "admin.token.next", "identity"]
@@ -305,11 +314,16 @@ final class DataDirectory: Sendable {
             throw .io(path: path, reason: "can't be listed: \(error.localizedDescription)")
         }
         if names.contains("identity") || names.contains("restored") { return false }
-        let harmless: Set<String> = ["lock", "tls", "identity.new", "lost+found"]
+        let harmless =
+            ["lock", "tls", "identity.new", "lost+found"]
+            + AdmissionFiles.pending.flatMap { [$0, $0 + ".new"] }
         return names.contains { !harmless.contains($0) }
     }
 
-    private static func takeLock(_ path: String) throws(DataDirectoryError) -> Int32 {
+    /// Creates the directory if it is missing, and locks it until the descriptor is closed.
+    static func lock(_ path: String) throws(DataDirectoryError) -> Int32 {
+        try makeDirectoryDurably(path)
+        if try isForeign(path) { throw .foreign(path: path) }
         let descriptor = open(path + "/lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
         guard descriptor >= 0 else { throw .io(path: path + "/lock", reason: errorText()) }
         guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
@@ -369,7 +383,7 @@ final class DataDirectory: Sendable {
 
     /// Creates a directory and its missing parents, and syncs them. Otherwise a power failure could
     /// lose the directory and all acknowledged writes in it.
-    private static func makeDirectoryDurably(_ path: String) throws(DataDirectoryError) {
+    static func makeDirectoryDurably(_ path: String) throws(DataDirectoryError) {
         var missing: [String] = []
         var next = URL(fileURLWithPath: path).standardizedFileURL.path
         while next != "/", access(next, F_OK) != 0 {
@@ -387,6 +401,20 @@ final class DataDirectory: Sendable {
         guard descriptor >= 0 else { throw .io(path: path, reason: errorText()) }
         defer { close(descriptor) }
         guard fsync(descriptor) == 0 else { throw .failedSync(path: path, reason: errorText()) }
+    }
+
+    /// Returns a file's bytes, or nil if there is no such file.
+    static func contents(_ path: String) throws(DataDirectoryError) -> [UInt8]? {
+        guard access(path, F_OK) == 0 else { return nil }
+        do { return Array(try Data(contentsOf: URL(filePath: path))) } catch {
+            throw .io(path: path, reason: "can't be read: \(error.localizedDescription)")
+        }
+    }
+
+    static func removeDurably(_ path: String) throws(DataDirectoryError) {
+        guard access(path, F_OK) == 0 else { return }
+        try mark(path, false)
+        try synchronizeDirectory((path as NSString).deletingLastPathComponent)
     }
 
     /// Creates or removes an empty marker file.

@@ -50,7 +50,8 @@ final class NodeAssembly: Sendable {
         self.configuration = configuration
         self.directory = directory
         self.logger = logger
-        certificates = CertificateWatch(logger: logger)
+        certificates = CertificateWatch(logger: logger, ownFolder: directory.tlsPath)
+        certificates.renewOwn()
         meters = ReplicaMeters(metrics)
         calls = CallMeters(metrics, log: RateLimitedLogger(logger))
         phases =
@@ -150,8 +151,10 @@ final class NodeAssembly: Sendable {
     /// the node generates.
     var hosts: [String] {
         let configured = RPCTarget(clientAddress)?.host
-        return Set([configuration.listenHost] + [configured].compactMap { $0 })
-            .filter { !RPCTarget(host: $0, port: 0).isEverywhere }.sorted()
+        return Set(
+            configuration.furtherHosts + [configuration.listenHost] + [configured].compactMap { $0 }
+        )
+        .filter { !RPCTarget(host: $0, port: 0).isEverywhere }.sorted()
     }
 
     /// The cluster members stored on this node at startup. Empty in a new cluster.

@@ -141,7 +141,7 @@ import Testing
     }
 
     /// Goal: after any joins and replacements, placement converges. Each shard has its replicas on
-    /// distinct remaining nodes, and node loads differ by at most one.
+    /// distinct remaining nodes, and the nodes' replicas and leaders differ by at most one.
     @Test(arguments: Seeds.scaled(1...24))
     func placementConvergesAfterRandomMembershipChanges(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -166,10 +166,30 @@ import Testing
             }
             if copies == 3, let most = loads(cluster).max(), let least = loads(cluster).min() {
                 #expect(most - least <= 1, "PLACEMENT_SEED=\(seed) \(loads(cluster))")
+                let led = nodes.map { node in cluster.state.shardMap.count { $0.target[0] == node }
+                }
+                #expect(led.allSatisfy { abs($0 * nodes.count - 16) < nodes.count }, "\(led)")
             }
             let voters = Placement.systemVoters(cluster.state, voting: [])
             #expect(!voters.count.isMultiple(of: 2) && voters.count <= 5)
         }
+    }
+
+    @Test func decommissionedNodesLeaveOneAtATimeAndKeepTheirNames() {
+        var cluster = TestCluster.founded(shards: 16, nodes: 5)
+        var index: UInt64 = 0
+        for node in ids([2, 5]) {
+            cluster.must(.decommissionMember(node), .decommissionMember(node))
+            #expect(cluster.apply(.decommissionMember(NodeID(1))).refusal != nil)
+            settle(&cluster, index: &index)
+            cluster.must(.removeMember(node))
+        }
+        #expect(loads(cluster) == [16, 16, 16])
+        #expect(cluster.apply(.decommissionMember(NodeID(1))).refusal != nil)
+        var again = TestCluster.member(2)
+        again.id = NodeID(6)
+        #expect(cluster.apply(.addMember(again)).refusal != nil)
+        cluster.must(.readmitMember(NodeID(2)), .addMember(again))
     }
 
     @Test func movingShardIsNotReassigned() {

@@ -154,8 +154,10 @@ import Testing
             commonName: "node",
             dnsNames: ["node.test", "*.wild.test"],
             uris: ["case://node/1"],
-            addresses: ["10.0.0.1", "::1"]
+            addresses: ["10.0.0.1", "::1"],
+            publicKey: try #require(server.recorder.peer).publicKey
         )
+        #expect(!identity.publicKey.isEmpty)
         #expect(server.recorder.peer == identity)
         #expect(client.recorder.peer == identity)
         var sent: [UInt8] = []

@@ -16,10 +16,10 @@ extension World {
         guard node.state == .down else { return }
         node.clock.glitch = 0
         // A simulation includes a rolling upgrade: node 1 runs the oldest version until it
-        // restarts. Chats and merges need the newest version, so their worlds begin in it.
+        // restarts. Chats, merges and admission need the newest version, so their worlds begin in it.
         node.versionKnown =
             node.id == NodeID(1) && node.versionKnown == nil && !options.hasChats
-                && !options.hasMerges
+                && !options.hasMerges && !options.admitsNodes
             ? .oldestSupported : .newest
         do {
             node.process = try NodeProcess(self, node)

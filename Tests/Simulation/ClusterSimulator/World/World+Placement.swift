@@ -5,12 +5,13 @@ import Primitives
 /// replicas automatically.
 extension World {
     /// The maximum number of nodes created during a simulation.
-    private static var nodesMax: Int { 7 }
+    static var nodesMax: Int { 7 }
 
     /// Adds a node or replaces a running node.
     func changeMembers() {
         guard let directory, directory.cluster != nil else { return }
         dropRemoved(directory)
+        guard !options.admitsNodes else { return changeMachines(directory) }
         guard let new = newcomer(directory) else {
             if nodes.count < Self.nodesMax { addNode() }
             return
@@ -31,7 +32,7 @@ extension World {
         let lost = directory.members.first {
             $0.isActive && $0.successor == nil && node($0.member.id)?.state == .lost
         }
-        guard let lost else { return }
+        guard let lost, !options.admitsNodes else { return }
         if let new = newcomer(directory) { replace(lost.member.id, by: new) } else { addNode() }
     }
 
@@ -57,12 +58,18 @@ extension World {
     }
 
     func member(_ id: NodeID) -> Member {
-        Member(id: id, peerAddress: "n\(id):1", clientAddress: "n\(id):2", versionKnown: 1)
+        Member(
+            id: id,
+            peerAddress: "n\(id):1",
+            clientAddress: "n\(id):2",
+            versionKnown: options.admitsNodes ? .newest : 1
+        )
     }
 
     /// Describes a pending replica move. Nil if placement is complete.
     var unfinishedPlacement: String? {
         guard let directory else { return "nobody has the map" }
+        if isChangingMachines { return "an admission or a decommission is unanswered" }
         for record in directory.members where record.isActive {
             let id = record.member.id
             if let successor = record.successor {
@@ -71,6 +78,7 @@ extension World {
                 return "node \(id) is being replaced by \(successor), and has part in "
                     + "\(holds.map { "\($0)" }), \(system.map { "\($0)" } ?? "")"
             }
+            if record.isDecommissioned { return "node \(id) is being decommissioned" }
             if node(id)?.state == .lost { return "the lost node \(id) is a member" }
         }
         if let move = Placement.changes(directory).first { return "shard \(move.shard) is to move" }

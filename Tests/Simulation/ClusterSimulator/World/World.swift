@@ -52,6 +52,8 @@ package final class World: @unchecked Sendable {
     private(set) var now: Int64 = 0
     private(set) var steps: UInt64 = 0
     private(set) var nodes: [SimulatedNode] = []
+    /// True while an empty node asks for admission, or an admin for a decommission.
+    var isChangingMachines = false
     private(set) var failure: SimulationFailure?
     private(set) lazy var checks = Checks(self)
     private(set) lazy var book = CaseBook(self)

@@ -117,6 +117,8 @@ package struct WorldOptions: Sendable {
     var spares = 0
     /// Whether an admin adds and replaces nodes while the cluster moves its replicas automatically.
     var placesReplicas = false
+    /// With `placesReplicas`: disks are lost, empty nodes ask for admission, and members are decommissioned.
+    var admitsNodes = false
     /// Whether members are replaced two at a time, with a network partition between the old and new
     /// members. This exposes joint consensus bugs in which a majority of only the old or only the
     /// new voters is treated as a quorum.
@@ -255,6 +257,7 @@ package struct WorldOptions: Sendable {
         case 1, 5, 13, 21, 25:
             (placesReplicas, changeEvery, shards, nodes) = (true, 1_500_000, 3, 3)
             (spares, hasWatchers, busyTime) = (1, false, max(busyTime, 30_000_000))
+            if seed % 64 == 57 { (admitsNodes, spares, flipsBit) = (true, 0, false) }
         default: break
         }
     }

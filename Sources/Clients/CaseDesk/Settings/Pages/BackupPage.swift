@@ -41,6 +41,7 @@ struct BackupPage {
         }
         request.keep = TimeSpan(retention.stored(from: &form, named: "keep"))?.milliseconds ?? 0
         request.key = form["encryption-key"]
+        request.encrypt = !request.key.isEmpty
         guard !request.key.isEmpty else { return request }
         if Hex.decode(request.key)?.count != SealedBytes.keyBytes {
             form.reject("encryption-key", t("A key has 64 hexadecimal digits."))
@@ -90,6 +91,14 @@ struct BackupPage {
                 ? "<p>\(t("The first copy is being made."))</p>"
                 : "<p>\(t.markup("You can restore any time from \(Frame.time(from)) to \(Frame.time(until))."))</p>"
         ]
+        if !status.encrypted {
+            lines.append(
+                #"<p class="soon">\#(t("Anyone who can read this location can read all cases. To encrypt the backup, move it to a new folder."))</p>"#
+            )
+        }
+        lines.append(
+            #"<p class="soft">\#(t("A restore needs the file \("rescue.json") from a node's data directory. Keep a copy somewhere else."))</p>"#
+        )
         if doubtful > 0 {
             let words = t.markup("Some times before \(Frame.time(doubtful)) can't be restored.")
             lines.append(#"<p class="soon">\#(words)</p>"#)

@@ -34,6 +34,8 @@ package final class BackupJobs: Sendable {
     }
 
     private let accounts: MailAccounts
+    let rescue: RescueKeeper
+    private let backlog = Backlog()
     private let scratchPath: String
     private let log: RateLimitedLogger
     private let state = Mutex(State())
@@ -45,7 +47,9 @@ package final class BackupJobs: Sendable {
 
     /// Create this object before the shards start. Otherwise they could discard log entries that
     /// were not yet backed up when the node crashed.
-    init(accounts: MailAccounts, scratchPath: String, log: RateLimitedLogger) {
+    init(accounts: MailAccounts, scratchPath: String, rescue: RescueStorage, log: RateLimitedLogger)
+    {
+        self.rescue = RescueKeeper(accounts: accounts, storage: rescue)
         (self.accounts, self.scratchPath, self.log) = (accounts, scratchPath, log)
         keepUnshipped()
     }
@@ -84,6 +88,9 @@ package final class BackupJobs: Sendable {
                     while await pause(Self.pollInterval) { await poll(for: job) }
                 }
             }
+            group.addTask { [self] in
+                repeat { await refreshRescueFile() } while await pause(BackupLimits.interval)
+            }
             // Call `keepUnshipped` in its own loop. It must keep running even while the jobs above
             // hang on unresponsive backup storage.
             while await pause(BackupLimits.interval) { keepUnshipped() }
@@ -102,11 +109,17 @@ package final class BackupJobs: Sendable {
         }
     }
 
+    private func refreshRescueFile() async {
+        do { try await rescue.refresh() } catch {
+            log.notice("failed to write rescue.json", metadata: ["reason": "\(error)"])
+        }
+    }
+
     private func keepUnshipped() {
         let isKeeping = record != nil
         let wasKeeping = state.withLock { exchange(&$0.isKeeping, with: isKeeping) }
         if isKeeping {
-            Shipper.keepUnshipped(in: replicas, head, at: context.clock.now())
+            backlog.keepUnshipped(in: replicas, head)
         } else if wasKeeping {
             for replica in replicas { replica.keep(nil) }
         }
@@ -166,11 +179,10 @@ package final class BackupJobs: Sendable {
 
     private func ship() async throws {
         if shipper == nil, let plan = record?.plan {
-            let repository = try await Repository(
-                plan.target,
-                secret: accounts.open(plan.secret),
-                key: accounts.open(plan.key)
-            )
+            try await accounts.fetchKeys()
+            let repository = try await Repository(rescue.open(plan))
+            // The operator copies the file as soon as `backup create` returns.
+            await refreshRescueFile()
             let next = Shipper(
                 plan,
                 repository,
@@ -222,9 +234,10 @@ package final class BackupJobs: Sendable {
             )
         )
         try await context.proposeSystem(.reportDrill(drill))
+        let run = Drill(of: shipper)
         var shards = onThread(of: UInt64.self) { [self] report in
             try Scratch.with(scratchPath + "/drill-\(UUID())") {
-                try Drill(of: shipper).run(scratch: $0, verified: report)
+                try run.run(scratch: $0, verified: report)
             }
         }.makeAsyncIterator()
         while drill.finishedAt == .zero, context.system.isLeader {
@@ -238,6 +251,9 @@ package final class BackupJobs: Sendable {
                 (drill.finishedAt, drill.problem) = (context.clock.now(), "\(error)")
                 drill.foundDamage = error is Damage
                 log.notice("backup restore drill failed", metadata: ["reason": "\(error)"])
+            }
+            if drill.finishedAt > .zero, context.system.machine.state.clusterVersion >= 5 {
+                drill.completed = run.completed.take().joined(separator: "; ")
             }
             // Cancellation also ends the `shards` stream. Check for it, so that a cancelled test
             // restore is not reported as successful.

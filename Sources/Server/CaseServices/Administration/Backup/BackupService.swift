@@ -10,7 +10,7 @@ import RPC
 struct BackupService: Sendable {
     static let name = "casecluster.v1.Backups"
     /// The maximum combined size in bytes of a backup target's settings and its secret.
-    private static let targetBytesMax = 4 << 10
+    private static let targetBytesMax = 16 << 10
 
     let jobs: BackupJobs
     private var context: ServiceContext { jobs.context }
@@ -20,6 +20,10 @@ struct BackupService: Sendable {
         context.serveAdmin(&router, BackupsMethods.create, since: 4, create)
         context.serveAdmin(&router, BackupsMethods.status) { _, _ in status }
         context.serveAdmin(&router, BackupsMethods.open, open)
+        context.serveAdmin(&router, BackupsMethods.checkRescueFile) { request, _ in
+            try await jobs.rescue.check(request.content)
+            return status
+        }
         for (method, command) in [
             (BackupsMethods.verify, SystemCommand.requestDrill), (BackupsMethods.stop, .stopBackup),
         ] {
@@ -62,7 +66,10 @@ struct BackupService: Sendable {
         guard let cluster = state.cluster else { throw WireError.notFounded }
         guard !context.isReadOnly else { throw WireError.readOnly }
         let (target, old, now) = (request.target, state.backup, context.clock.now())
-        guard target.encodedBytes.count + request.secret.utf8.count <= Self.targetBytesMax else {
+        guard
+            target.encodedBytes.count + (request.secret + request.sessionToken).utf8.count
+                <= Self.targetBytesMax
+        else {
             throw WireError.invalid("target", "has more than \(Self.targetBytesMax) bytes")
         }
         let keep =
@@ -72,11 +79,19 @@ struct BackupService: Sendable {
         guard bounds.contains(keep) else {
             throw WireError.invalid("keep", "takes \(bounds.lowerBound) to \(bounds.upperBound)")
         }
+        let key = try await key(for: request, after: old?.plan)
+        let place = RescueFile.Backup(
+            target,
+            secret: request.secret,
+            sessionToken: request.sessionToken,
+            key: key
+        )
         let begunAt: Timestamp
         do {
             begunAt = try await blocking {
-                try Repository(target, secret: request.secret, key: request.key).claim(
+                try Repository(place).claim(
                     for: cluster,
+                    present: old?.plan.begunAt,
                     at: now
                 )
             }
@@ -100,14 +115,33 @@ struct BackupService: Sendable {
         let plan = try BackupPlan(
             target: target,
             secret: seal(request.secret),
-            key: seal(request.key),
+            key: seal(key),
             keep: keep,
             begunAt: begunAt,
             requestedAt: now,
-            trustedFrom: trustedFrom
+            trustedFrom: trustedFrom,
+            sessionToken: seal(request.sessionToken)
         )
         try await context.proposeSystem(.putBackup(plan), by: actor)
         return status
+    }
+
+    private func key(
+        for request: CreateBackupRequest,
+        after old: BackupPlan?
+    ) async throws -> String {
+        let location = request.target.location
+        guard request.key.isEmpty else {
+            if request.encrypt == false {
+                throw WireError.invalid("encrypt", "contradicts the key")
+            }
+            return request.key
+        }
+        if let old, old.target.location == location, request.encrypt != old.key.isEmpty {
+            return try await jobs.rescue.open(old).key
+        }
+        return try request.encrypt ?? location.hasPrefix("s3://")
+            ? context.secretKeys.backupKey(for: location) : ""
     }
 
     @Sendable

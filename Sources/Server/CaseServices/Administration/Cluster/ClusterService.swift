@@ -66,7 +66,31 @@ package struct ClusterService: Sendable {
     private func status(_ request: StatusRequest, _ reply: MessageReply<StatusResponse>) {
         context.answering(reply) { actor throws(WireError) in
             try Self.requireStaff(actor)
-            gatherStatus(reply)
+            let elsewhere = context.shards.filter { $0.local == nil }
+            guard !elsewhere.isEmpty else { return gatherStatus(reply) }
+            // This node learns the leader of such a shard only when it sends a command there.
+            Task {
+                await findLeaders(of: elsewhere)
+                gatherStatus(reply)
+            }
+        }
+    }
+
+    private func findLeaders(of shards: [GroupRoute<ShardMachine>]) async {
+        guard let calls else { return }
+        await withDiscardingTaskGroup { tasks in
+            for peer in calls.links.alive {
+                tasks.addTask {
+                    let led = await calls.led(
+                        at: peer,
+                        within: .milliseconds(NodesService.askMilliseconds)
+                    )
+                    let groups = Set(led.map(\.group))
+                    for shard in shards where groups.contains(shard.group.rawValue) {
+                        shard.noteLeader(peer)
+                    }
+                }
+            }
         }
     }
 

@@ -27,6 +27,8 @@ struct NodesService: Sendable {
         context.serveAdmin(&router, ClusterMethods.removeNode, remove)
         context.serveAdmin(&router, ClusterMethods.drainNode, drain)
         context.serveAdmin(&router, ClusterMethods.nodeProgress, progress)
+        context.serveAdmin(&router, ClusterMethods.decommissionNode, since: 5, decommission)
+        context.serveAdmin(&router, ClusterMethods.readmitNode, since: 5, readmit)
     }
 
     // MARK: Joining
@@ -333,6 +335,7 @@ extension ServiceContext {
             $0.peerAddress = member.peerAddress
             $0.alive = isAlive(member.id)
             $0.drained = system.machine.state.drainedNode == member.id
+            $0.leaving = system.machine.state.member(member.id)?.isLeaving == true
         }
     }
 }
@@ -396,7 +399,7 @@ extension WireError {
             message:
                 """
                 node \(node) votes in shard \(shard): replace it with casectl node replace --lost \
-                \(node)
+                \(node), or run casectl node decommission \(node)
                 """
         )
     }

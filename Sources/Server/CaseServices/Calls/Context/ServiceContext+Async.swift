@@ -21,7 +21,7 @@ extension ServiceContext {
 
     /// Proposes a command to the system group and waits for the result. Without `actor`, the
     /// command comes from the cluster itself.
-    func proposeSystem(_ command: SystemCommand, by actor: Actor? = nil) async throws {
+    package func proposeSystem(_ command: SystemCommand, by actor: Actor? = nil) async throws {
         _ = try await withCheckedThrowingContinuation { continuation in
             proposeSystem(command, by: actor, scope: nil) { continuation.resume(with: $0) }
         }
@@ -45,7 +45,7 @@ extension ServiceContext {
     }
 
     /// Waits until the local directory has all acknowledged changes.
-    func catchUpDirectory() async throws {
+    package func catchUpDirectory() async throws {
         let failure = await withCheckedContinuation { waiter in
             system.read { waiter.resume(returning: $0) }
         }

@@ -250,6 +250,26 @@ struct CasesService: Sendable {
         router.unary(Query.method, calling: handler(query))
     }
 
+    /// Reads the case that stands for `id`, if a restore has undone that one.
+    private func readSuccessor<Request: CaseRequest, Answer>(
+        of id: CaseID,
+        _ request: Request,
+        _ reply: MessageReply<Answer>,
+        or missing: WireError,
+        _ read: @escaping @Sendable (Request, MessageReply<Answer>) -> Void
+    ) {
+        Task {
+            do {
+                guard let now = try await context.find(.successor, of: "\(id)") else {
+                    throw missing
+                }
+                var request = request
+                request.caseIDText = "\(now)"
+                read(request, reply)
+            } catch { reply.fail(RPCStatus(error as? WireError ?? missing)) }
+        }
+    }
+
     func handler<Query: CaseRead>(
         _ query: Query.Type
     ) -> @Sendable (Query.Request, MessageReply<Query.Answer>) -> Void {
@@ -261,6 +281,11 @@ struct CasesService: Sendable {
                 if case .linearizable = consistency { try context.follow(shard, reply.context) }
                 let query = Query(caller: actor, id: id, request: request)
                 context.query(query, of: shard, consistency, for: reply.context) { result in
+                    if case .failure(let error) = result, error.code == WireError.Code.notFound,
+                        actor.role.isStaff, context.system.machine.state.restoration != nil
+                    {
+                        return readSuccessor(of: id, request, reply, or: error, handler(Query.self))
+                    }
                     let guidance = context.guidance(shard).merging(consistency.guidance)
                     reply.answer(result, metadata: guidance) { response in
                         var response = response

@@ -274,7 +274,14 @@ extension GetFile: CaseRead {
             ?? shard.raw(of: id, entry: entry.number, includeStaff: isStaff).flatMap {
                 try OlderMails.mail($0).files[file.sha256]?.chunk(Int(request.chunk))
             }
-        guard let content else { throw missing }
+        guard let content else {
+            throw WireError(
+                code: missing.code,
+                kind: .notFound,
+                field: "index",
+                message: "this file's content is not stored, or was lost in a restore"
+            )
+        }
         return .with {
             $0.file = file
             $0.content = .init(content)

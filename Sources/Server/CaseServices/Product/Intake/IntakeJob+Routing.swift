@@ -11,7 +11,7 @@ extension IntakeJob {
     /// Finds the case that the incoming message replies to. Tries the referenced Message-IDs first,
     /// newest first, and then a case ID that the message mentions. A match does not give the sender
     /// access to the case; see `SenderRole`.
-    func target() async throws -> CaseRecord? {
+    mutating func target() async throws -> CaseRecord? {
         for reference in contact.references.reversed() {
             let sent = SentMail(messageID: reference)
             if let sent, sent.isGenuine(secret: secret), let record = try await read(sent.caseID) {
@@ -23,6 +23,10 @@ extension IntakeJob {
         }
         for hint in hints {
             if let record = try await read(hint) { return record }
+            if let now = try await context.find(.successor, of: "\(hint)") {
+                isByFormerNumber = true
+                return try await read(now)
+            }
         }
         if let root = contact.references.first {
             let claim = ReadClaim(key: root, channel: Self.threads)

@@ -23,6 +23,8 @@ struct IntakeJob: Sendable {
     var key: String
     /// True if the mail is read a second time, after a restore.
     var isReread = false
+    /// True if the mail reaches its case by the number that the case had before a restore.
+    var isByFormerNumber = false
     /// False if the caller chose the queue.
     var isRoutedByAddress = true
     /// Another queue's case with the same email. If set, the email creates a case that links to it.

@@ -114,6 +114,11 @@ struct IntakeService: Sendable {
         job.isRoutedByAddress = isRoutedByAddress
         await gate.enter(contact.externalKey)
         defer { gate.leave(contact.externalKey) }
+        if let restoration = state.restoration, contact.channel == .email,
+            isReread || state.isClosed || state.recentOpening(at: context.clock.now()) != nil
+        {
+            return try await job.runAfterRestore(restoration)
+        }
         let response = try await job.runForAllQueues()
         if contact.channel != .email { await job.noteTalk(on: response.caseIDText) }
         return response

@@ -253,6 +253,15 @@ final class MailAccounts: Sendable {
     /// Decrypts a secret. If this node lacks the key, it fetches the key from another node.
     func open(_ sealed: [UInt8]) async throws -> String {
         if let secret = context.secretKeys.open(sealed) { return secret }
+        try await fetchKeys()
+        if let secret = context.secretKeys.open(sealed) { return secret }
+        throw MailServerError(
+            "no running node has the key (secret.keys) for this sign-in: sign in again"
+        )
+    }
+
+    /// Adds the keys of all running nodes to this node's.
+    func fetchKeys() async throws {
         let question = ReadSecretKeys(asker: context.node).question
         let route = context.shards[0]
         for peer in context.system.machine.state.members.map(\.member.id)
@@ -267,11 +276,7 @@ final class MailAccounts: Sendable {
             }
             guard case .success(let bytes) = result else { continue }
             try context.secretKeys.add(try ReadSecretKeys.answer(in: bytes).keys)
-            if let secret = context.secretKeys.open(sealed) { return secret }
         }
-        throw MailServerError(
-            "no running node has the key (secret.keys) for this sign-in: sign in again"
-        )
     }
 }
 
@@ -284,4 +289,4 @@ func blocking<Value: Sendable>(_ body: @escaping @Sendable () throws -> Value) a
 }
 
 /// Sleeps for `time`. Returns false if the task was cancelled.
-func pause(_ time: Duration) async -> Bool { (try? await Task.sleep(for: time)) != nil }
+package func pause(_ time: Duration) async -> Bool { (try? await Task.sleep(for: time)) != nil }

@@ -24,6 +24,8 @@ final class MailImporter: Sendable {
     /// An email gets no automatic acknowledgement if it was sent more than this long before the
     /// mailbox was connected. Staff may have answered such an email long ago.
     private static let backlogAge = TimeSpan.seconds(3_600)
+    /// The beginning of a sent reply that is read after a restore. It holds the header.
+    private static let sentHeadBytesMax = 16 << 10
 
     enum ProblemKind: String, CaseIterable { case unreadable, refused }
 
@@ -103,6 +105,27 @@ final class MailImporter: Sendable {
             // The cluster is busy or has no quorum. That says nothing against this email.
             try await record(begun, adding: 0, mailbox.address)
             throw error
+        }
+    }
+
+    /// Learns from a reply in the Sent folder which number an undone case had.
+    func readSentCopy(_ uid: UInt32, _ connection: IMAPConnection) async throws {
+        guard
+            let mail = try await blocking({
+                try connection.fetch(uid, bytesMax: Self.sentHeadBytesMax)
+            })
+        else { return }
+        let reply: IncomingContact?
+        do { reply = try await parse(mail.bytes)?.0 } catch let error as WireError
+            where error.code == WireError.Code.invalidArgument
+        {
+            return  // It is no reply of ours.
+        }
+        guard let reply, let id = SentMail(messageID: reply.externalKey)?.caseID,
+            try await context.isUndone(id)
+        else { return }
+        for reference in reply.references where SentMail(messageID: reference) == nil {
+            try await context.record(id, as: .reached, of: reference)
         }
     }
 

@@ -220,12 +220,29 @@ final class MailboxReader: @unchecked Sendable {
         }
     }
 
+    private func readSentCopies(since cut: Timestamp, _ connection: IMAPConnection) async throws {
+        guard let sent = try await blocking({ try connection.folders(for: .sent).first }) else {
+            return
+        }
+        try await select(sent, connection)
+        for uid in try await blocking({ try connection.search(since: cut) })
+        where uid > folder.cursor {
+            // A reply that breaks the connection is not tried again.
+            folder.cursor = uid
+            progress += 1
+            try await importer.readSentCopy(uid, connection)
+        }
+    }
+
     /// Recovers emails that were lost in a restore from a backup, by submitting recently processed
     /// emails again. Emails that are already in a case are skipped as duplicates.
     private func reread(_ mailbox: MailboxRecord, _ connection: IMAPConnection) async throws {
         let cut = context.system.machine.state.restoration?.cut ?? .zero
         try await blocking { try connection.create(.cases) }
         try await blocking { try connection.create(.refused) }
+        do { try await readSentCopies(since: cut, connection) } catch is IMAPConnection.Refusal {
+            // The emails matter more than their old numbers.
+        }
         try await select(.cases, connection)
         let uids = try await blocking {
             // Find the first email by date, then take all emails with higher IMAP UIDs, which were

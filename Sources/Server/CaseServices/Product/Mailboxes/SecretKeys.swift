@@ -19,7 +19,7 @@ package final class SecretKeys: Sendable {
 
     var all: SecretKeyList { keys.withLock { $0 } }
 
-    func add(_ others: [[UInt8]]) throws {
+    package func add(_ others: [[UInt8]]) throws {
         try keys.withLock { list in
             let next = SecretKeyList(
                 keys: list.keys
@@ -34,11 +34,23 @@ package final class SecretKeys: Sendable {
     /// Adds the keys of another node's key file.
     package func add(file: [UInt8]) throws { try add(SecretKeyList(decoding: file).keys) }
 
-    func seal(_ secret: String) throws -> [UInt8] {
+    private func first() throws -> [UInt8] {
         if all.keys.isEmpty { try add([ServiceContext.randomBytes(SealedBytes.keyBytes)]) }
-        return SealedBytes.seal(
+        return all.keys[0]
+    }
+
+    /// Returns a key for a backup, in hexadecimal. A repeated or resumed request gets the same one.
+    func backupKey(for location: String) throws -> String {
+        let place = location.split(separator: "/").joined(separator: "/")
+        return Hex.encode(
+            SHA256Digest(authenticating: Array("backup \(place)".utf8), key: try first()).bytes
+        )
+    }
+
+    func seal(_ secret: String) throws -> [UInt8] {
+        SealedBytes.seal(
             Array(secret.utf8),
-            key: all.keys[0],
+            key: try first(),
             nonce: ServiceContext.randomBytes(SealedBytes.nonceBytes)
         )
     }

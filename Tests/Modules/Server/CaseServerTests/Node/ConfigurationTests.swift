@@ -33,6 +33,8 @@ import Testing
         "advertise": "case2.example.com:7400", "peer-certificate": "p.pem", "peer-key": "p.key",
         "peer-roots": "ca.pem", "peer-secret-file": "peer.secret",
         "admin-token-file": "first.token", "mail-secret-file": "relay.secret",
+        "peers": "a,b:7401", "cluster-secret-file": "cluster.secret", "bootstrap": "true",
+        "certificate-hosts": "help.example.com",
     ]
 
     @Test func everyOptionCanBeSetAndRead() throws {

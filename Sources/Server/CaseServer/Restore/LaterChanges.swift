@@ -1,0 +1,111 @@
+import CaseBackup
+import CaseDirectory
+import CaseModel
+import CaseRuntime
+import CaseStore
+import Primitives
+import ReplicaStore
+
+/// The facts from after the restored time that the new cluster must still respect.
+struct LaterChanges {
+    /// The latest directory. Nil if it has not changed, or is damaged.
+    private var directory: SystemState?
+    private var isDirectoryLost = false
+    /// The contacts that came later, by the shard of their key.
+    private(set) var claims: [GroupID: [(digest: [UInt8], caseID: CaseID)]] = [:]
+    /// The erasures of the backup's lists, and those that the latest state shows.
+    private(set) var erasures = ErasedCases()
+    private(set) var damage: [String] = []
+
+    init() {}
+
+    /// Damage does not stop the restore, since it may be the reason for choosing an earlier time.
+    /// It stops only if both the lists and the latest state are damaged, so that erasures are unknown.
+    init(
+        _ restorer: Restorer,
+        shards: [GroupID],
+        isLatest: Bool,
+        trustsLists: Bool,
+        _ progress: (String) -> Void
+    ) throws {
+        var lostList: Damage?
+        do { erasures = try restorer.laterErasures() } catch let found as Damage where !trustsLists
+        {
+            lostList = found
+            damage.append("\(found)")
+        }
+        do {
+            try restorer.readLatest([.system]) { _, location in
+                let machine = try SystemMachine(store: SystemStore(at: location))
+                directory = machine.state
+                try machine.close()
+            }
+        } catch let found as Damage {
+            isDirectoryLost = true
+            damage.append(
+                "\(found). So later removals of customers are unknown, and all customers' tokens have ended"
+            )
+        }
+        do {
+            try restorer.readLatest(isLatest && lostList == nil ? [] : shards) { group, location in
+                guard let shard = group.shard else { return }
+                progress("reading the later changes of \(group)")
+                let store = try ShardStore(at: location, shard: shard, configuration: .forScans)
+                claims[group] = try store.read { reader throws(StoreError) in
+                    try reader.claims(since: restorer.time)
+                }
+                if !trustsLists { try addErasures(of: store, since: restorer.time) }
+                try store.close()
+            }
+        } catch let found as Damage {
+            if let lostList {
+                throw BackupError(
+                    "\(lostList), and \(found). To accept that erased cases may come back, move the damaged list and its spare away"
+                )
+            }
+            damage.append(
+                "\(found). So an email that is read again may lack its old number, or bring an erased case back"
+            )
+        }
+    }
+
+    private mutating func addErasures(of store: ShardStore, since time: Timestamp) throws {
+        let found = try store.read { reader throws(StoreError) in
+            try ErasedCases(
+                ids: reader.erasedCases(in: time...Timestamp.distantFuture),
+                profiles: reader.erasedProfiles(in: time...Timestamp.distantFuture),
+                redactions: reader.redactions(since: time)
+            )
+        }
+        let listed = Set(erasures.redactions)
+        erasures.ids = Set(erasures.ids + found.ids).sorted()
+        erasures.profiles = Set(erasures.profiles + found.profiles).sorted()
+        erasures.redactions += found.redactions.filter { !listed.contains($0) }
+    }
+
+    /// Returns the commands that remove customers, and end their tokens, once more.
+    func commands(
+        for restored: SystemState
+    ) -> (removals: [SystemCommand], revocations: [SystemCommand]) {
+        let later = directory ?? restored
+        let customers = restored.principals.filter { $0.role == .requester }.map(\.id)
+        let tokens = customers.filter { later.principal($0) != nil }.flatMap(restored.tokens(of:))
+        let ended = tokens.filter {
+            $0.revokedAt == nil
+                && (isDirectoryLost || later.token($0.id).map { $0.revokedAt != nil } ?? true)
+        }
+        return (
+            customers.filter { later.principal($0) == nil }.map { .removePrincipal($0) },
+            ended.map { .revokeToken($0.id) }
+        )
+    }
+}
+
+extension StoreConfiguration {
+    /// Lets a read scan a whole table, in a store that no node serves.
+    static var forScans: StoreConfiguration {
+        var configuration = StoreConfiguration()
+        configuration.readerAgeMax = configuration.snapshotAgeMax
+        return configuration
+    }
+}

@@ -1,0 +1,111 @@
+import CaseDirectory
+import CaseModel
+import CaseStore
+import Mail
+import Primitives
+import ReplicaStore
+import Translations
+
+/// The internal notes by which a case tells its agent what a restore has done to it.
+package enum RestoreNotes {
+    /// Returns nil if the case's raw email still has the file, from which it is then served.
+    package static func lostFile(
+        _ digest: [UInt8],
+        of id: CaseID,
+        in shard: ShardReader,
+        _ state: SystemState
+    ) throws(StoreError) -> ShardCommand? {
+        guard let name = try lostName(of: digest, in: id, shard) else { return nil }
+        let status = try shard.record(id)?.status
+        let t = state.language(preferring: nil)
+        let text = t(
+            "The attachment \(name) is lost: it was damaged in the backup from which this case was restored."
+        )
+        // All nodes that restore must draw the same salt.
+        let salt = SHA256Digest(authenticating: digest, key: state.cluster?.secret ?? []).bytes
+        let (command, scope) = note(
+            text,
+            on: id,
+            status,
+            key: Hex.encode(digest),
+            salt: salt,
+            state
+        )
+        return .onCase(command, scope)
+    }
+
+    private static func lostName(
+        of digest: [UInt8],
+        in id: CaseID,
+        _ shard: ShardReader
+    ) throws(StoreError) -> String? {
+        var after: UInt64 = 0
+        while true {
+            let page = try shard.entries(of: id, after: after, limit: .max, includeStaff: true)
+            for entry in page {
+                for file in entry.event.interaction?.attachments ?? []
+                where file.sha256.bytes == digest {
+                    let raw = try shard.raw(of: id, entry: entry.number, includeStaff: true)
+                    if raw.flatMap({ StoredMail(parsing: $0).files[file.sha256] }) == nil {
+                        return file.fileName
+                    }
+                }
+            }
+            guard let last = page.last else { return nil }
+            after = last.number
+        }
+    }
+
+    static func readAgain(
+        _ id: CaseID,
+        _ status: CaseStatus?,
+        formerly old: CaseID?,
+        _ state: SystemState
+    ) -> (CaseCommand, IdempotencyScope) {
+        let t = state.language(preferring: nil)
+        let warning = t(
+            "This case may have been answered already. Its email was read again after a restore from a backup, and later replies and notes are missing here. Check the mailbox's Sent folder before you act."
+        )
+        let text = old.map { warning + " " + t("Its number was \($0.description).") } ?? warning
+        return note(
+            text,
+            on: id,
+            status,
+            key: old?.description ?? "",
+            salt: ServiceContext.randomBytes(CaseLimits.saltBytes),
+            state
+        )
+    }
+
+    private static func note(
+        _ text: String,
+        on id: CaseID,
+        _ status: CaseStatus?,
+        key: String,
+        salt: [UInt8],
+        _ state: SystemState
+    ) -> (CaseCommand, IdempotencyScope) {
+        // An automatic message is the only note that a case takes after its end.
+        let hasEnded = status == .closed || status == .archived
+        let actor = Actor(
+            id: PrincipalID(StoreLimits.systemName),
+            role: hasEnded ? .intake : .supervisor
+        )
+        var message = CaseMessage(text: text)
+        message.from = StoreLimits.systemName
+        return (
+            CaseCommand(
+                actor: actor,
+                target: id,
+                action: hasEnded ? .automaticReply(message) : .note(text),
+                salt: Array(salt.prefix(CaseLimits.saltBytes))
+            ),
+            IdempotencyScope(
+                principal: actor.id,
+                method: "restore",
+                key: "\(id) \(state.cluster?.incarnation ?? 0) \(key)",
+                requestHash: .zero
+            )
+        )
+    }
+}

@@ -1,0 +1,129 @@
+"""Nodes with the same options found a cluster, grow and shrink it, and keep strangers out. The runbooks' tests lose disks."""
+import os
+import shutil
+import signal
+import socket
+
+import grpc
+import pytest
+
+from cluster import BIN, CASENODE, NODES, PEER, Cluster, contents, until
+
+
+class Peers(Cluster):
+    def protection(self, node):
+        return ["--plaintext", "--shards", "4", "--peers", self.servers(), "--cluster-secret-file", "secret"]
+
+    def identity(self, node):
+        return []
+
+    def says(self, node, words):
+        until(f"node {node} says: {words}", lambda: words in self.log(node))
+
+    def voters(self):
+        return {voter for group in self.ctl("admin", "cluster", "status")[0]["groups"] for voter in group["voters"]}
+
+
+@pytest.fixture
+def peers():
+    with Peers() as peers:
+        yield peers
+
+
+def refusal(peers, certificate):
+    """Calls node 1's peer port with a certificate and an empty request."""
+    files = [contents(peers.work / name) for name in ("data-1/tls/ca.pem", f"{certificate}.key", f"{certificate}.pem")]
+    with grpc.secure_channel(peers.address(1, PEER), grpc.ssl_channel_credentials(*files), [("grpc.ssl_target_name_override", "node-1.casecluster")]) as line:
+        with pytest.raises(grpc.RpcError) as caught:
+            line.unary_unary("/casecluster.v1.Peer/Look")(b"", timeout=30)
+    return caught.value.details()
+
+
+@pytest.mark.short
+def test_a_cluster_is_founded_grows_and_shrinks(peers):
+    for node in NODES:
+        peers.launch(node)
+    peers.says(1, "start them once with --bootstrap")
+    peers.stop(2)
+    peers.start([2], "--bootstrap")
+    for node in NODES:
+        peers.await_node(node)
+    peers.refuses("3 nodes must remain", "admin", "node", "decommission", "3")
+    peers.refuses("there is no", "admin", "node", "decommission", "ends in a space ")
+
+    peers.launch(4, "--advertise", peers.address(2))
+    peers.says(4, "still answers, so it is not replaced")
+    peers.stop(4)
+    shutil.copy(peers.work / "secret", peers.work / "former")
+    (peers.work / "secret").write_text(os.urandom(32).hex())
+    for node in NODES:
+        peers.says(node, "the cluster secret has changed")
+    peers.launch(4, "--cluster-secret-file", "former")
+    peers.says(4, "has another cluster secret")
+    peers.stop(4)
+    peers.start([4])
+    until("the new node has its share", lambda: peers.voters() == {1, 2, 3, 4})
+    assert "the cluster secret, at" in str(peers.ctl("admin", "audit", "list"))
+
+    peers.ctl("admin", "node", "decommission", peers.address(4), nodes=[4])
+    assert peers.processes[4].wait(60) == 77 and peers.voters() == {1, 2, 3}
+    assert "was removed" in refusal(peers, "data-4/tls/peer")
+    peers.run(f"{BIN}/casectl", "tls", "node", "--directory", "data-4/tls", "--id", "2")
+    assert "key is not node 2's" in refusal(peers, "data-4/tls/node-2")
+    shutil.rmtree(peers.work / "data-4")
+    peers.launch(4)
+    peers.says(4, "was decommissioned")
+    peers.ctl("admin", "node", "readmit", peers.address(4))
+    until("the name is back under a new id", lambda: peers.voters() == {1, 2, 3, 5})
+
+
+@pytest.mark.long
+def test_the_rescue_file_gives_three_nodes_again(peers):
+    peers.start(NODES, "--bootstrap")
+    peers.add("sara", "--role", "supervisor")
+    peers.ctl("sara", "case", "create", "--message", "It is dark.", "--requester-name", "Ann")
+    until("the rescue file", (peers.work / "data-2/rescue.json").exists)
+    shutil.copy(peers.work / "data-2/rescue.json", peers.work)
+    peers.ctl("admin", "backup", "create", "backup", "--encrypt")
+    peers.refuses("lacks the present backup location, backup key", "admin", "backup", "verify", "--rescue-file", "rescue.json")
+    shutil.copy(peers.work / "data-2/rescue.json", peers.work)
+    peers.ctl("admin", "backup", "verify", "--rescue-file", "rescue.json")
+    authority = contents(peers.work / "data-1/tls/ca.pem")
+    for node in NODES:
+        peers.stop(node, signal.SIGKILL)
+        shutil.rmtree(peers.work / f"data-{node}")
+    for name in ("secret", "sara.token"):
+        (peers.work / name).unlink()
+    peers.run(*CASENODE, "restore", "--rescue-file", "rescue.json", "--data-directory", "data-3")
+    peers.start(NODES, "--cluster-secret-file", "rescue.json")
+    until("three voters", lambda: all(len(group["voters"]) == 3 for group in peers.ctl("admin", "cluster", "status")[0]["groups"]))
+    peers.stop(3)
+    peers.issue("sara")
+    assert len(peers.ctl("sara", "case", "list")) == 1 and contents(peers.work / "data-1/tls/ca.pem") == authority
+
+
+@pytest.mark.long
+def test_a_node_renews_its_certificates(peers):
+    alone = ["--peers", peers.address(1), "--bootstrap"]
+    peers.start([1], *alone, program=peers.shifted(days=-3_700) + CASENODE)
+    peers.stop(1)
+    peers.start([1], *alone)
+    assert "OK" in peers.run("openssl", "verify", "-CAfile", "data-1/tls/ca.pem", "data-1/tls/peer.pem")
+
+
+@pytest.mark.long
+def test_a_disk_that_returns_during_its_replacement_stays(peers):
+    disk = peers.work / "data-3"
+    peers.start(NODES, "--bootstrap")
+    peers.stop(3)
+    disk.rename(peers.work / "unmounted")
+    # The successor is admitted, but can't start.
+    with socket.create_server(("127.0.0.1", peers.port + PEER + 3)):
+        peers.launch(3)
+        peers.processes[3].wait(60)
+    assert b"node 4" in contents(disk / "identity")
+    shutil.rmtree(disk)
+    (peers.work / "unmounted").rename(disk)
+    peers.start([3])
+    until("the successor has left", lambda: [node["node_id"] for node in peers.ctl("admin", "cluster", "status")[0]["nodes"]] == [1, 2, 3])
+    assert peers.voters() == {1, 2, 3}
