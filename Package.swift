@@ -24,6 +24,7 @@ let base = [
     system("CCmark", pkgConfig: "libcmark", apt: "libcmark-dev"),
     system("CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev"),
     system("CGMime", pkgConfig: "gmime-3.0", apt: "libgmime-3.0-dev"),
+    system("CJansson", pkgConfig: "jansson", apt: "libjansson-dev"),
     system("CNghttp2", pkgConfig: "libnghttp2", apt: "libnghttp2-dev"),
     system("COpenSSL", pkgConfig: "openssl", apt: "libssl-dev"),
     .target(
@@ -76,6 +77,7 @@ let cluster = [
 
 let cases = [
     library("Sources/Cases/CaseAPI", uses: ["Primitives"]),
+    library("Sources/Cases/CaseJSON", uses: ["CJansson"]),
     library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "CommonMark", "Translations"]),
     library("Sources/Cases/CaseKnowledge", uses: ["Primitives"]),
     library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
@@ -116,7 +118,7 @@ let server = [
         "Sources/Server/CaseServices",
         uses: [
             "CCurl", "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
-            "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime",
+            "CaseJSON", "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime",
             "CaseStore", "CommonMark", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC",
             "ReplicaStore",
             "ShardRuntime", "Translations", "Logging", "NIOCore", "NIOPosix",
@@ -154,10 +156,18 @@ let clients = [
         embeds: true
     ),
     library(
+        "Sources/Clients/CaseHTTP",
+        uses: [
+            "CZlib", "CaseAPI", "CaseJSON", "HTTP1Transport", "Primitives", "RPC", "WebPages",
+            "HTTPTypes", "Hummingbird", "NIOCore", "NIOPosix",
+        ],
+        embeds: true
+    ),
+    library(
         "Sources/Clients/CaseDesk",
         uses: [
-            "CaseChannels", "CaseClient", "CaseDirectory", "CaseKnowledge", "CaseLabels",
-            "CaseModel",
+            "CaseChannels", "CaseClient", "CaseDirectory", "CaseHTTP", "CaseKnowledge",
+            "CaseLabels", "CaseModel",
             "CommonMark", "HTTP1Transport", "HTTP2Transport", "Primitives", "Translations",
             "WebPages",
             "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
@@ -170,8 +180,8 @@ let programs = [
     program(
         "Sources/Programs/casenode",
         uses: [
-            "CaseAPI", "CaseBackup", "CaseClient", "CaseDesk", "CaseDirectory", "CaseServer",
-            "CaseServices", "Primitives", "Translations", "ArgumentParser", "Logging",
+            "CaseAPI", "CaseBackup", "CaseClient", "CaseDesk", "CaseDirectory", "CaseHTTP",
+            "CaseServer", "CaseServices", "Primitives", "Translations", "ArgumentParser", "Logging",
             "ServiceLifecycle", "Yams",
         ]
     ),
@@ -203,6 +213,11 @@ let moduleTests = [
     suite("Tests/Modules/Base/CommonMarkTests", uses: ["CommonMark"]),
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
     suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations"]),
+    suite(
+        "Tests/Modules/Cases/CaseJSONTests",
+        uses: ["CaseJSON", "Primitives", "TestSupport"],
+        exclude: ["random_messages.py"]
+    ),
     suite("Tests/Modules/Cases/CaseKnowledgeTests", uses: ["CaseKnowledge", "TestSupport"]),
     suite(
         "Tests/Modules/Cases/CaseModelTests",
@@ -327,7 +342,8 @@ let simulation = [
     suite(
         "Tests/Simulation/ClusterSimulatorTests",
         uses: [
-            "CaseModel", "CaseStore", "ClusterSimulator", "DiskSimulator", "HistoryChecker",
+            "CaseDirectory", "CaseModel", "CaseStore", "ClusterSimulator", "DirectorySupport",
+            "DiskSimulator", "HistoryChecker",
             "Primitives", "RaftCore", "ReplicaStore", "ReplicationLog", "TestSupport", "GRDB",
             "GRDBSQLite",
         ]
@@ -403,6 +419,20 @@ let package = Package(
 if Context.environment["CASECLUSTER_FAULTS"] == "1" {
     for target in package.targets where target.type != .system && target.type != .plugin {
         target.swiftSettings = [.define("CASECLUSTER_FAULTS")]
+    }
+}
+
+// Deploy/Scripts/build-debug optimises the modules in which tests spend their time, and keeps their
+// assertions. Without that, half of the time goes into the standard library's generic code.
+if Context.environment["CASECLUSTER_OPTIMISE"] == "1" {
+    let busiest: Set = [
+        "CaseKnowledge", "CaseModel", "CaseStore", "DiskSimulator", "HTTP2Transport", "Mail",
+        "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime",
+        "CaseJSON", "Translations", "WebPages",
+    ]
+    for target in package.targets where busiest.contains(target.name) {
+        target.swiftSettings =
+            (target.swiftSettings ?? []) + [.unsafeFlags(["-O", "-assert-config", "Debug"])]
     }
 }
 

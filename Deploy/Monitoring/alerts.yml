@@ -199,6 +199,15 @@ groups:
           description: casectl mailbox list shows the reason. After a change of password, connect the mailbox again. Its mail stays in the inbox.
           runbook: Deploy/Guide/mail.md#connecting-a-mailbox
 
+      - alert: CaseClusterWebhookFailing
+        expr: min by (job) (casecluster_webhooks_failing) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} webhooks can't deliver their events."
+          description: casectl webhook list shows the reason. The events wait, and are sent once the receiver works again.
+          runbook: Deploy/Guide/webhooks.md#when-the-receiver-fails
+
       - alert: CaseClusterIncomingMailRefused
         expr: sum by (job) (increase(casecluster_mailbox_problems_total{kind="refused"}[1h])) > 0
         labels: {severity: warning}

@@ -62,7 +62,7 @@ KEYS = {
     "BoardAgent": "name presence in_hand maximum",
     "BoardLine": "queue team? count=waiting oldest_at obstacle=@obstacleText?",
 
-    "Customer": "id version name? company? language? identities addresses phones notes merges",
+    "Customer": "id version name? company? language? identities addresses phones notes merges crm_link?",
     "CustomerNote": "number text by at",
     "CustomerMerge": "number name? identities by at",
     "CustomerReceipt": "id version",
@@ -83,7 +83,10 @@ KEYS = {
     "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills offer_time ai_agent ai_first ai_sends_unseen
         service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after reminder? silence_after silence_solves
         silence_message?""",
-    "Token": "id=token_id principal kind created_at expires_at revoked",
+    "Token": "id=token_id principal kind created_at expires_at revoked name?",
+    "Webhook": "name url account=principal? events text_only paused problem? secret_renewed_at",
+    "WebhookDelivery": "event_id type case_id? at attempt status? problem?",
+    "WebhookDeliveries": "waiting failing latest",
     "Reply": """name text add_tags=steps.add_tags remove_tags=steps.remove_tags priority=steps.priority queue=steps.queue?
         status=steps.status""",
     "SavedView": "name shared statuses priority queue? owner? tag? channel words? order",
@@ -101,7 +104,7 @@ KEYS = {
 
     "StatusResponse": """cluster_id node_id version uptime_ms coordinator? incarnation shard_count directory_version
         stage=@restoreStage.name log_bytes clock_step problems nodes groups""",
-    "NodeStatus": "node_id address peer_address alive drained",
+    "NodeStatus": "node_id address peer_address alive drained leaving",
     "NodeStatus.versions": "node_id version_known alive",
     "GroupStatus": "group leader? term commit_index applied_index checkpoint_index time next_due_at cases_by_status voters learners held",
     "Problem": "kind? subject? node? summary=@summary reason",
@@ -109,7 +112,8 @@ KEYS = {
     "NodeProgressResponse": "alive done waits_for_third replacing? groups",
     "GroupProgress": "group role wanted lag caught_up",
     "BackupStatus": """target=@target?.location? encrypted keep_ms=keep restorable_from restorable_until problems gap_from gap_until
-        damaged_before verified_at drill_running=@isDrilling drill_cases=drill.cases drill_problem=drill.problem?""",
+        damaged_before verified_at drill_running=@isDrilling drill_cases=drill.cases drill_problem=drill.problem?
+        drill_completed=drill.completed?""",
     "BackupProblem": "node_id=@node.rawValue reason",
 }
 

@@ -44,6 +44,7 @@ extension RemoveViewRequest: KeyedRequest {}
 extension SendLineRequest: KeyedRequest {}
 extension PutArticleRequest: KeyedRequest {}
 extension AddQuestionRequest: KeyedRequest {}
+extension SkipEventRequest: KeyedRequest {}
 
 extension PutPrincipalRequest: PutRequest {}
 extension PutTeamRequest: PutRequest {}
@@ -52,6 +53,7 @@ extension PutReplyRequest: PutRequest {}
 extension PutTriggerRequest: PutRequest {}
 extension PutWidgetRequest: PutRequest {}
 extension PutFieldRequest: PutRequest {}
+extension PutWebhookRequest: PutRequest {}
 
 extension ListPrincipalsResponse: DirectoryPage {}
 extension ListTeamsResponse: DirectoryPage {}

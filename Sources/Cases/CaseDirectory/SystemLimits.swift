@@ -77,6 +77,10 @@ package enum SystemLimits {
     package static let fieldPositionMax: UInt32 = 1_000
     /// The maximum number of widgets. The script that sites load has the colour of each.
     package static let widgetsMax = 50
+    /// The maximum number of webhooks. The coordinator reads every change once for each.
+    package static let webhooksMax = 20
+    /// The maximum length of a webhook's URL and of the CRM link, in bytes.
+    package static let urlBytesMax = 2_048
     /// The maximum length of a widget's name, which is part of URLs.
     package static let widgetNameBytesMax = 64
     /// The maximum number of a widget's sites. All stand in one response header.

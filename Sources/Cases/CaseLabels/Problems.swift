@@ -29,6 +29,7 @@ extension Problem {
         case .searchIndex: t("Node \(node) can't update its search index")
         case .embeddings: t("The embedding model has a problem")
         case .languageModel: t("The language model has a problem")
+        case .webhook: t("The webhook \(subject) is failing")
         case nil: t("There is a problem")
         }
     }

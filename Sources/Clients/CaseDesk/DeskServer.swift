@@ -1,5 +1,6 @@
 import CaseChannels
 import CaseClient
+import CaseHTTP
 import Foundation
 import HTTP1Transport
 import HTTP2Transport
@@ -21,6 +22,8 @@ package final class DeskServer: Service {
         /// The cluster client's configuration. Its token is unused, because each call carries the
         /// signed-in user's token.
         package var cluster: CaseClientConfiguration
+        /// The HTTP API, which shares the port.
+        package var api: HTTPAPI
         /// The clock that case deadlines are compared with.
         package var now: @Sendable () -> Date
         /// Returns the setting `trusted-proxies`, which no caller without a token can read.
@@ -32,6 +35,7 @@ package final class DeskServer: Service {
             tls: (certificate: String, key: String)?,
             connections: ConnectionTable,
             cluster: CaseClientConfiguration,
+            api: HTTPAPI,
             now: @escaping @Sendable () -> Date = { Date() },
             trustedProxies: @escaping @Sendable () -> [AddressRange] = { [] }
         ) {
@@ -40,6 +44,7 @@ package final class DeskServer: Service {
             self.tls = tls
             self.connections = connections
             self.cluster = cluster
+            self.api = api
             self.now = now
             self.trustedProxies = trustedProxies
         }
@@ -116,9 +121,10 @@ package final class DeskServer: Service {
                 tls: tls,
                 connections: configuration.connections,
                 group: Self.browsers,
-                trustedProxies: configuration.trustedProxies
+                trustedProxies: configuration.trustedProxies,
+                lightPaths: HTTPAPI.prefix
             ),
-            router: routes.router(beside: channels),
+            router: routes.router(beside: channels, configuration.api),
             logger: logger
         )
         certificates = [tls, client.certificates].compactMap { $0 }

@@ -25,6 +25,8 @@ final class FirstBytes: ChannelDuplexHandler {
     private let turns: AnonymousThrottle
     private let connections: ConnectionTable
     private let logger: Logger
+    private let lightPaths: String?
+    private var isLight = false
     private var phase = Phase.silent
     private var held: [ByteBuffer] = []
     private var isReadHeld = false
@@ -33,12 +35,12 @@ final class FirstBytes: ChannelDuplexHandler {
     init(
         _ http: HTTP1Channel,
         _ turns: AnonymousThrottle,
-        _ connections: ConnectionTable,
+        _ configuration: HTTP1Server.Configuration,
         _ logger: Logger
     ) {
         self.http = http
         self.turns = turns
-        self.connections = connections
+        (connections, lightPaths) = (configuration.connections, configuration.lightPaths)
         self.logger = logger
     }
 
@@ -49,6 +51,8 @@ final class FirstBytes: ChannelDuplexHandler {
             bytes = ByteBuffer(bytes: bytes.readableBytesView)
         }
         if phase == .silent {
+            isLight =
+                lightPaths.map { bytes.readableBytesView.starts(with: "POST \($0)".utf8) } ?? false
             if showsSession(bytes) {
                 // The request has a known session cookie, so protect the connection from eviction
                 // until the session is verified. Do this only if the request is complete. Otherwise
@@ -87,8 +91,9 @@ final class FirstBytes: ChannelDuplexHandler {
     private func begin(_ channel: any Channel) {
         phase = .begun
         let prepared = http.setup(channel: channel, logger: logger)
+        let executor = isLight ? EventLoopTaskExecutor(channel.eventLoop) : nil
         prepared.whenSuccess { [http, logger] value in
-            Task { await http.handle(value: value, logger: logger) }
+            Task(executorPreference: executor) { await http.handle(value: value, logger: logger) }
         }
         prepared.whenFailure { _ in channel.close(promise: nil) }
     }

@@ -16,13 +16,17 @@ package struct HTTP1Connection: Sendable {
         /// The limit of each budget. It fits sixty messages of maximum length.
         private static let bytesMax = 64 << 20
         /// The share of one sender: the largest file, and a message beside it.
-        private static let shareBytes = 26 << 20
+        fileprivate static let shareBytes = 26 << 20
+        /// Staff may also send the largest file in base64.
+        fileprivate static let staffShareBytes = 36 << 20
         /// The rate of large bodies from a stranger's network address, which bounds the processor
         /// time for them.
         static let strangerBytesPerSecond: Int64 = 1 << 20
+        /// The least charge for a part of a chunked body, since a tiny one takes as long to read.
+        fileprivate static let chunkBytesMin = 1 << 10
 
         let strangers = CallRates(burstSeconds: 300)
-        let staff = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
+        let staff = ArrivalBudget(bytesMax: bytesMax, shareBytes: staffShareBytes)
         let customers = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
         let anonymous = ArrivalBudget(bytesMax: bytesMax, shareBytes: shareBytes)
 
@@ -56,6 +60,8 @@ package struct HTTP1Connection: Sendable {
     /// small ones. The number of connections limits their memory.
     static let smallBodyBytes = 16 << 10
 
+    package var eventLoop: any EventLoop { channel.eventLoop }
+
     /// The local port that the browser connected to, or nil once the connection is closed.
     package var localPort: Int? { channel.localAddress?.port }
 
@@ -74,13 +80,16 @@ package struct HTTP1Connection: Sendable {
     }
 
     private var network: String { senderAddress?.quotaName ?? "" }
+    private var sender: Sender {
+        identified.value.withLock { $0 } ?? Sender(.anonymous, name: network)
+    }
 
     private let channel: any Channel
     /// Kept here, because a closed channel forgets it.
     private let peer: SocketAddress?
     private let connections: ConnectionTable
     private let memory: Budgets
-    private let sender = SenderBox()
+    private let identified = SenderBox()
     private let turns: AnonymousThrottle
     private let headers: HTTPFields
     private let trustedProxies: @Sendable () -> [AddressRange]
@@ -138,7 +147,7 @@ package struct HTTP1Connection: Sendable {
         do {
             let identity = try await ask()
             let known = sender(identity)
-            current.sender.value.withLock { $0 = known }
+            current.identified.value.withLock { $0 = known }
             connections.isKnown(channel, as: known.caller)
             return identity
         } catch {
@@ -170,9 +179,13 @@ package struct HTTP1Connection: Sendable {
         guard bytes > smallBodyBytes else {
             return try await use(current.collect(request, upTo: bytes) { _ in true })
         }
-        let sender =
-            current.sender.value.withLock { $0 } ?? Sender(.anonymous, name: current.network)
-        if sender.isStranger { try current.charge(bytes) }
+        let sender = current.sender
+        let share = sender.caller == .staff ? Budgets.staffShareBytes : Budgets.shareBytes
+        guard request.headers[.contentLength] == nil || min(bytes, keptMax) <= share else {
+            throw HTTPError(.contentTooLarge)
+        }
+        // Charging before the read makes a refusal cost nothing.
+        if request.headers[.contentLength] != nil { try current.charge(bytes) }
         let (channel, budget) = (current.channel, current.memory.of(sender.caller))
         let ticket = budget.begin(for: sender.name, now: .now()) { channel.close(promise: nil) }
         defer { budget.end(ticket) }
@@ -192,8 +205,48 @@ package struct HTTP1Connection: Sendable {
         return try await use(body)
     }
 
-    /// Charges a body's announced size before it is read, so that a refusal costs nothing.
-    private func charge(_ bytes: Int) throws {
+    /// Makes a response's body of about `bytes` bytes. Unless it is small or for staff, it counts
+    /// against the sender's rate and memory until it is written, and must be read at the least speed.
+    /// - Throws: an HTTP error, 429 or 503, as `body` does.
+    package func responseBody(
+        about bytes: Int,
+        _ make: () async throws -> ByteBuffer
+    ) async throws -> ResponseBody {
+        guard bytes > Self.smallBodyBytes, sender.caller != .staff else {
+            return .init(byteBuffer: try await make())
+        }
+        try charge(bytes)
+        let budget = memory.of(sender.caller)
+        let ticket = budget.begin(for: sender.name, now: .now()) { [channel] in
+            channel.close(promise: nil)
+        }
+        // This also frees the ticket of a body that is never written.
+        budget.watch(ticket, on: eventLoop)
+        func reserve(_ bytes: Int) throws {
+            if budget.grow(ticket, to: bytes, of: bytes, now: .now()) { return }
+            budget.end(ticket)
+            throw HTTPError(.serviceUnavailable)
+        }
+        try reserve(bytes)
+        let body = try await make()
+        try reserve(bytes + body.readableBytes)
+        return ResponseBody(contentLength: body.readableBytes) { writer in
+            defer { budget.end(ticket) }
+            var rest = body.readableBytesView
+            while !rest.isEmpty {
+                // A slice would keep the whole body in memory after its ticket has ended.
+                try await writer.write(ByteBuffer(bytes: rest.prefix(ArrivalBudget.stepBytes)))
+                rest = rest.dropFirst(ArrivalBudget.stepBytes)
+                budget.touch(ticket, now: .now())
+            }
+            try await writer.finish(nil)
+        }
+    }
+
+    /// Charges the work on `bytes` bytes to the sender's network address, if they are a stranger.
+    /// - Throws: the HTTP error 429.
+    package func charge(_ bytes: Int) throws {
+        guard sender.isStranger else { return }
         let wait = memory.strangers.take(
             network,
             cost: Int64(bytes),
@@ -221,6 +274,9 @@ package struct HTTP1Connection: Sendable {
                 let before = count
                 count += part.readableBytes
                 guard count <= bytesMax else { throw HTTPError(.contentTooLarge) }
+                if headers[.contentLength] == nil {
+                    try charge(max(part.readableBytes, Budgets.chunkBytesMin))
+                }
                 guard hasCapacity(count) else { throw HTTPError(.serviceUnavailable) }
                 // Restart the idle timeout while a large file makes progress on a slow line.
                 if count / ArrivalBudget.stepBytes > before / ArrivalBudget.stepBytes {

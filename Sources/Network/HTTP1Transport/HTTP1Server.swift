@@ -35,6 +35,9 @@ package final class HTTP1Server: Sendable {
         package var group: any EventLoopGroup
         /// Returns the proxies that are believed about a request's sender.
         package var trustedProxies: @Sendable () -> [AddressRange]
+        /// The beginning of the paths whose handlers compute little. A connection that begins with a
+        /// POST to one is served on its event loop, which saves several thread switches a request.
+        package var lightPaths: String?
 
         package init(
             host: String,
@@ -42,8 +45,10 @@ package final class HTTP1Server: Sendable {
             tls: TLSContext? = nil,
             connections: ConnectionTable,
             group: any EventLoopGroup,
-            trustedProxies: @escaping @Sendable () -> [AddressRange] = { [] }
+            trustedProxies: @escaping @Sendable () -> [AddressRange] = { [] },
+            lightPaths: String? = nil
         ) {
+            self.lightPaths = lightPaths
             self.host = host
             self.port = port
             self.tls = tls
@@ -100,7 +105,7 @@ package final class HTTP1Server: Sendable {
             let pipeline = channel.pipeline.syncOperations
             try pipeline.addHandler(ProxyHeader(configuration.connections))
             if let tls { try pipeline.addHandler(TLSHandler(context: tls)) }
-            try pipeline.addHandler(FirstBytes(http, turns, configuration.connections, quiet))
+            try pipeline.addHandler(FirstBytes(http, turns, configuration, quiet))
         }
         return HTTP1Server(channel, configuration)
     }
@@ -125,22 +130,38 @@ package final class HTTP1Server: Sendable {
             )
             connections.touch(channel)
             defer { connections.setBusy(channel, false) }
+            // curl waits a second for this before it sends a large body.
+            if request.headers[.expect]?.lowercased() == "100-continue" {
+                try await writer.writeInformationalHead(.init(status: .continue))
+            }
             var response: Response
             do {
                 response = try await HTTP1Connection.$current.withValue(connection) {
-                    try await pages.respond(to: request, context: .init(source: source))
+                    let context = BasicRequestContext(source: source)
+                    guard let light = configuration.lightPaths,
+                        request.head.path?.utf8.starts(with: light.utf8) != true
+                    else { return try await pages.respond(to: request, context: context) }
+                    // A proxy sends other requests over the same connection.
+                    return try await withTaskExecutorPreference(globalConcurrentExecutor) {
+                        try await pages.respond(to: request, context: context)
+                    }
                 }
             } catch {
                 response = Response(status: .internalServerError)
             }
             response.headers[.date] = date()
-            // Close an unauthenticated connection after one response. Only new connections are
-            // throttled, so keep-alive would let the client bypass the limit.
-            let isAnonymous = connections.caller(channel) == .anonymous
-            if isAnonymous { response.headers[.connection] = "close" }
+            let isLast = Self.isLast(request, of: connections.caller(channel))
+            if isLast { response.headers[.connection] = "close" }
             try await writer.write(response: response.head, body: response.body)
-            if isAnonymous { channel.close(promise: nil) }
+            if isLast { channel.close(promise: nil) }
         }
+    }
+
+    /// Whether the connection closes after the response. Only new connections are throttled, so
+    /// keep-alive would let an anonymous client bypass the limit. And the unread rest of a chunked
+    /// body would be parsed without a charge.
+    private static func isLast(_ request: Request, of caller: ConnectionTable.Caller?) -> Bool {
+        caller == .anonymous || caller == .customer && request.headers[.transferEncoding] != nil
     }
 
     /// Returns the current time in the HTTP date format.

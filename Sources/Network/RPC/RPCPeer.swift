@@ -15,6 +15,12 @@ package struct RPCPeer: Sendable {
     /// Whether the connection uses TLS.
     package let isEncrypted: Bool
 
+    /// The sender of a request that another server of this process has received.
+    package init(host: HostAddress?, isEncrypted: Bool) {
+        (identity, self.host, self.isEncrypted) = (nil, host, isEncrypted)
+        (address, isLoopback) = (host?.description ?? "unknown", false)
+    }
+
     init(identity: PeerIdentity?, address: SocketAddress?, isEncrypted: Bool) {
         self.identity = identity
         self.isEncrypted = isEncrypted

@@ -56,7 +56,7 @@ struct Casectl: AsyncParsableCommand {
                     FieldCommand.self, WidgetCommand.self, SavedReplyCommand.self, ViewCommand.self,
                     TriggerCommand.self, SenderCommand.self, ArticleCommand.self,
                     AssistantCommand.self,
-                    TokenCommand.self,
+                    TokenCommand.self, WebhookCommand.self,
                     SettingsCommand.self,
                     AuditCommand.self,
                 ]

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CaseClient
 import CaseDesk
+import CaseHTTP
 import CaseServer
 import CaseServices
 import Foundation
@@ -18,6 +19,9 @@ struct CaseNodeCommand: AsyncParsableCommand {
         abstract:
             "Runs a cluster node. Without flags, runs a complete single-node cluster on loopback.",
         discussion: """
+            For a cluster, run the same command on every machine, the first time with --bootstrap:
+              casenode --peers case1,case2,case3 --cluster-secret-file cluster.secret
+
             Each option can also be given as an environment variable (CASENODE_LISTEN_PORT) or in a \
             YAML or JSON file (listen-port: 7400); flags win over the environment, the environment \
             over the file. Cluster-wide settings (reopen window, night, zone) are not here: see \
@@ -74,7 +78,12 @@ struct CaseNodeCommand: AsyncParsableCommand {
             logger.error("a language is left out", metadata: ["reason": "\(error)"])
         }
         do {
+            // A container's first process ignores signals without a handler, and a node may wait
+            // long for its cluster. Stopping at any point of the start is safe.
+            let signals = getpid() == 1 ? [SIGTERM, SIGINT] : []
+            for number in signals { signal(number) { _ in _exit(0) } }
             let node = try await Node.start(configuration, logger: logger)
+            for number in signals { signal(number, SIG_DFL) }
             let console = await console(configuration, node, logger)
             let transport = configuration.plaintext ? "plain text" : "TLS"
             let token = readerToken ?? node.adminTokenPath
@@ -127,6 +136,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
                         // own node's certificate. That node forwards calls to the leader.
                         followsLeaders: false
                     ),
+                    api: HTTPAPI(node.localCalls),
                     now: { Date(timeIntervalSince1970: Double(node.time.rawValue) / 1_000) },
                     trustedProxies: { node.trustedProxies }
                 ),

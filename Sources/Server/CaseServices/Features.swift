@@ -20,7 +20,7 @@ package final class Features: Sendable {
         MailboxService.name, TriggerService.name, BackupService.name, AccessService.name,
         VisitorService.name,
         CustomerService.name, HelpService.name, ArticleService.name, SuggestionService.name,
-        AssistantReportService.name,
+        AssistantReportService.name, WebhookService.name,
     ]
 
     package let backup: BackupJobs
@@ -37,6 +37,7 @@ package final class Features: Sendable {
     ///   - mailSecretPath: the file with the mail relay's password or token. Empty if there is
     ///     none.
     ///   - scratchPath: the directory for temporary copies of stores.
+    ///   - rescue: keeps the rescue file.
     ///   - machineProblems: returns the problems of this node's disk and certificates.
     ///   - metrics: receives the features' meters.
     ///   - logger: receives messages for the operator.
@@ -47,6 +48,7 @@ package final class Features: Sendable {
         cluster: ClusterService,
         mailSecretPath: String,
         scratchPath: String,
+        rescue: RescueStorage,
         machineProblems: @escaping @Sendable () -> [Problem],
         metrics: MetricRegistry,
         logger: Logger
@@ -166,13 +168,17 @@ package final class Features: Sendable {
         let assistant = AssistantJob(context: context, log: log)
         jobs.append { await assistant.run() }
 
+        let webhooks = WebhookJob(accounts: accounts, log: log)
+        WebhookService(directory: directory, accounts: accounts).register(in: &router)
+        jobs.append { await webhooks.run() }
+
         cluster.register(in: &router)
 
         let upgrades = Upgrades(context: context, log: log)
         upgrades.register(in: &router)
         jobs.append { await upgrades.run() }
 
-        backup = BackupJobs(accounts: accounts, scratchPath: scratchPath, log: log)
+        backup = BackupJobs(accounts: accounts, scratchPath: scratchPath, rescue: rescue, log: log)
         BackupService(jobs: backup).register(in: &router)
         jobs.append { [backup] in await backup.run() }
 
@@ -189,7 +195,7 @@ package final class Features: Sendable {
         intake.register(in: &router)
         context.serve(&router, CasesMethods.upload, FilesService(cases: cases).upload)
 
-        listeners = [watch, mail, assistant]
+        listeners = [watch, mail, assistant, webhooks]
         self.jobs = jobs
     }
 

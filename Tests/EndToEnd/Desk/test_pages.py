@@ -70,6 +70,7 @@ def company(node, relay):
              "--service-level", "first-answer 30m", "--service-level", "solution 8h")
     node.ctl("queue", "add", "billing", "--team", "default", "--display-name", "Счета")
     node.ctl("widget", "add", "shop", "--greeting", "Привет!")
+    node.ctl("webhook", "add", "Магазин", "--url", "https://192.0.2.1/", "--paused")
     # The ready-made trigger's name is data, like every other name here.
     node.ctl("trigger", "remove", "Spam filter")
     node.ctl("trigger", "add", "Спам", "--header", "X-Spam-Flag: YES", "--trash")

@@ -193,6 +193,13 @@ def mailbox_password_changed(rig, post, _):
     post.kill_imap()
 
 
+@raises("WebhookFailing")
+def webhook_receiver_down(rig, post, _):
+    rig.set("private-webhooks", "on")
+    rig.ctl("admin", "webhook", "add", "crm", "--url", "http://127.0.0.1:9/")
+    rig.create()
+
+
 @raises("IncomingMailRefused")
 def mail_without_sender(rig, post, _):
     post.put("help", 0, b"Subject: no sender\n\nHello\n")

@@ -95,6 +95,9 @@ class Cluster:
     def protection(self, node):
         return ["--plaintext", "--peer-secret-file", "secret"]
 
+    def identity(self, node):
+        return ["--node-id", str(node), "--peer-listen-port", str(self.port + PEER + node)]
+
     def __enter__(self):
         self.work = pathlib.Path(tempfile.mkdtemp(prefix="casecluster."))
         (self.work / "secret").touch(0o600)
@@ -131,9 +134,8 @@ class Cluster:
         with open(self.work / f"{node}.log", "ab") as log:
             self.log_starts[node] = log.tell()
             self.processes[node] = subprocess.Popen(
-                [*program, *self.protection(node), "--data-directory", f"data-{node}", "--node-id", str(node),
-                 "--listen-port", str(self.port + node), "--peer-listen-port", str(self.port + PEER + node),
-                 *options], cwd=self.work, stdout=log, stderr=log)
+                [*program, *self.protection(node), "--data-directory", f"data-{node}", *self.identity(node),
+                 "--listen-port", str(self.port + node), *options], cwd=self.work, stdout=log, stderr=log)
 
     def start(self, nodes, *options, program=CASENODE):
         """Starts nodes, and waits until they listen."""

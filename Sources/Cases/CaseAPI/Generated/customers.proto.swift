@@ -25,10 +25,14 @@ public struct Customer: Hashable, Sendable, CallMessage {
     public var notes: [CustomerNote] = []
     /// The merges that can be undone, oldest first. `Find` leaves them out.
     public var merges: [CustomerMerge] = []
+    /// The customer's page in the CRM, by the setting `crm-link`. Empty without that setting, or if
+    /// the customer lacks a value that it needs.
+    public var crmLink: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(11, self.crmLink)
         writer.repeated(10, self.merges)
         writer.repeated(9, self.notes)
         writer.repeated(8, self.phones)
@@ -52,9 +56,10 @@ public struct Customer: Hashable, Sendable, CallMessage {
         self.phones = try reader.repeated(8)
         self.notes = try reader.repeated(9)
         self.merges = try reader.repeated(10)
+        self.crmLink = try reader.plain(11)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link"] }
 }
 
 /// A note about a customer. Only staff can read it.

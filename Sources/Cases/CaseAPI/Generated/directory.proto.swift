@@ -1772,10 +1772,13 @@ public struct IssueTokenRequest: Hashable, Sendable, CallMessage {
     public var lifetime: String = ""
     /// If true, the token is valid only for a single sign-in to the web UI.
     public var signsInOnce: Bool = false
+    /// Tells people the token's use, such as `CRM`. At most 256 bytes. Needs cluster version 5.
+    public var name: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.name)
         writer.plain(4, self.signsInOnce)
         writer.plain(3, self.lifetime)
         writer.plain(2, self.principal)
@@ -1787,9 +1790,10 @@ public struct IssueTokenRequest: Hashable, Sendable, CallMessage {
         self.principal = try reader.plain(2)
         self.lifetime = try reader.plain(3)
         self.signsInOnce = try reader.plain(4)
+        self.name = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "principal", 3: "lifetime", 4: "signs_in_once"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "principal", 3: "lifetime", 4: "signs_in_once", 5: "name"] }
 }
 
 /// A new token.
@@ -1953,10 +1957,13 @@ public struct Token: Hashable, Sendable, CallMessage {
     public var revoked: Bool = false
     /// The token's purpose.
     public var kind: TokenKind?
+    /// Tells people the token's use. May be empty.
+    public var name: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.name)
         writer.optional(6, self.kind)
         writer.plain(5, self.revoked)
         writer.plain(4, self.expiresAtMs)
@@ -1972,9 +1979,10 @@ public struct Token: Hashable, Sendable, CallMessage {
         self.expiresAtMs = try reader.plain(4)
         self.revoked = try reader.plain(5)
         self.kind = try reader.known(6)
+        self.name = try reader.plain(7)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token_id", 2: "principal", 3: "created_at", 4: "expires_at", 5: "revoked", 6: "kind"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "token_id", 2: "principal", 3: "created_at", 4: "expires_at", 5: "revoked", 6: "kind", 7: "name"] }
 }
 
 /// A page of tokens.

@@ -26,6 +26,8 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
     case embeddings = 9
     /// The language model's endpoint fails, so there are no drafts and no summaries.
     case languageModel = 10
+    /// A webhook's events can't be delivered, and wait. The subject is its name.
+    case webhook = 11
 
     public var label: String {
         switch self {
@@ -39,6 +41,7 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
         case .searchIndex: "search-index"
         case .embeddings: "embeddings"
         case .languageModel: "language-model"
+        case .webhook: "webhook"
         }
     }
 }

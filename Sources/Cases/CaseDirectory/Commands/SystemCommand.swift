@@ -26,7 +26,7 @@ package enum SystemAccess {
         return switch command {
         case .addMember, .updateMember, .drainMember, .removeMember, .replaceMember, .setSettings,
             .raiseClusterVersion, .issueToken, .revokeToken, .putBackup, .stopBackup, .requestDrill,
-            .openCluster:
+            .openCluster, .decommissionMember, .readmitMember, .skipEvent:
             entry.isAdmin
         case .setPresence(let subject, _):
             role == .supervisor

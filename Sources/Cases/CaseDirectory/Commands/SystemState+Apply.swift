@@ -174,6 +174,8 @@ extension SystemState {
         case .updateMember(let member): try update(member)
         case .removeMember(let id): try removeMember(id)
         case .drainMember(let id, let isDrained): try drain(id, isDrained)
+        case .decommissionMember(let id): try decommission(id)
+        case .readmitMember(let id): try readmit(id)
         case .replaceMember(let lost, let member): try replace(lost, with: member)
         case .placeShards(let targets, _): try place(targets)
         case .reportShard(let shard, let voters, let learners, let configurationIndex):
@@ -190,6 +192,8 @@ extension SystemState {
         case .putTrigger(let trigger): try place(trigger)
         case .removeTrigger(let name): try removeTrigger(named: name)
         case .blockSender(let sender): try block(sender, by: actor)
+        case .advanceWebhook(let name, let progress): try advance(webhook: name, to: progress)
+        case .skipEvent(let id, let name): try skip(event: id, ofWebhook: name)
         case .putBackup(let plan): put(plan)
         case .stopBackup: stopBackup()
         case .reportBackup(let problem): try report(problem)

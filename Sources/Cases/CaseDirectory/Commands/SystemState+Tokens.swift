@@ -12,7 +12,8 @@ extension SystemState {
             expiresAt: token.expiresAt,
             revokedAt: nil,
             kind: token.kind,
-            begunWith: token.begunWith
+            begunWith: token.begunWith,
+            name: token.name
         )
     }
 
@@ -20,6 +21,7 @@ extension SystemState {
     /// expired.
     func checkNew(_ token: NewToken) throws(SystemRefusal) {
         try IDText.check(token.id, field: "token.id")
+        try IDText.checkTitle(token.name, field: "name")
         guard self.token(token.id) == nil else {
             throw .exists(field: "token.id", id: token.id)
         }

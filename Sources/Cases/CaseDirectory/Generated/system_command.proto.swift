@@ -210,6 +210,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case openCluster(sendsWaiting: Bool)
     /// A node replaces the list of the problems that only it can see.
     case reportProblems(NodeID, [Problem])
+    /// Moves a member's replicas to the others, and then removes it.
+    case decommissionMember(NodeID)
+    /// Lets a node join at a decommissioned member's address. A member that is still leaving stays,
+    /// and its successor leaves instead.
+    case readmitMember(NodeID)
     /// Adds the first account with its one-time sign-in token, and the company's settings.
     case setUp(FirstAccount)
     /// Extends a session that a one-time token started to the full lifetime from now.
@@ -217,6 +222,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Adds or replaces a widget. Without a signing key, it keeps the one that it has.
     case putWidget(WidgetRecord)
     case removeWidget(String)
+    case putWebhook(WebhookRecord)
+    case removeWebhook(String)
+    /// Raises a webhook's positions, replaces its failing events, and adds to its latest deliveries.
+    /// Without positions it does only the last.
+    case advanceWebhook(String, WebhookProgress)
+    /// Moves a webhook past a failing event.
+    case skipEvent(String, webhook: String)
     /// Adds, replaces or moves a trigger. The positions of all stay consecutive.
     case putTrigger(Trigger)
     case removeTrigger(String)
@@ -286,10 +298,16 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .restore: 39
         case .openCluster: 40
         case .reportProblems: 41
+        case .decommissionMember: 42
+        case .readmitMember: 43
         case .setUp: 50
         case .renewSession: 51
         case .putWidget: 90
         case .removeWidget: 91
+        case .putWebhook: 100
+        case .removeWebhook: 101
+        case .advanceWebhook: 102
+        case .skipEvent: 103
         case .putTrigger: 110
         case .removeTrigger: 111
         case .blockSender: 120
@@ -450,6 +468,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.repeated(2, value2)
             writer.plain(1, value1)
             writer.nest(41, since: end)
+        case .decommissionMember(let value42):
+            writer.put(42, value42)
+        case .readmitMember(let value43):
+            writer.put(43, value43)
         case .setUp(let value50):
             writer.put(50, value50)
         case .renewSession(let value51):
@@ -458,6 +480,20 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.put(90, value90)
         case .removeWidget(let value91):
             writer.put(91, value91)
+        case .putWebhook(let value100):
+            writer.put(100, value100)
+        case .removeWebhook(let value101):
+            writer.put(101, value101)
+        case .advanceWebhook(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(102, since: end)
+        case .skipEvent(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(103, since: end)
         case .putTrigger(let value110):
             writer.put(110, value110)
         case .removeTrigger(let value111):
@@ -643,6 +679,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .reportProblems(try reader.plain(1), try reader.repeated(2))
             try reader.leave(outer)
             try reader.advance()
+        case 42:
+            self = .decommissionMember(try reader.take())
+        case 43:
+            self = .readmitMember(try reader.take())
         case 50:
             self = .setUp(try reader.take())
         case 51:
@@ -651,6 +691,20 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .putWidget(try reader.take())
         case 91:
             self = .removeWidget(try reader.take())
+        case 100:
+            self = .putWebhook(try reader.take())
+        case 101:
+            self = .removeWebhook(try reader.take())
+        case 102:
+            let outer = try reader.enter()
+            self = .advanceWebhook(try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 103:
+            let outer = try reader.enter()
+            self = .skipEvent(try reader.plain(1), webhook: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         case 110:
             self = .putTrigger(try reader.take())
         case 111:
@@ -737,10 +791,16 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.restore(let left1, let left2, let left3, let left4), .restore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.openCluster(let left1), .openCluster(let right1)): return left1 == right1
         case (.reportProblems(let left1, let left2), .reportProblems(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.decommissionMember(let left42), .decommissionMember(let right42)): return left42 == right42
+        case (.readmitMember(let left43), .readmitMember(let right43)): return left43 == right43
         case (.setUp(let left50), .setUp(let right50)): return left50 == right50
         case (.renewSession(let left51), .renewSession(let right51)): return left51.hasSameBytes(as: right51)
         case (.putWidget(let left90), .putWidget(let right90)): return left90 == right90
         case (.removeWidget(let left91), .removeWidget(let right91)): return left91.hasSameBytes(as: right91)
+        case (.putWebhook(let left100), .putWebhook(let right100)): return left100 == right100
+        case (.removeWebhook(let left101), .removeWebhook(let right101)): return left101.hasSameBytes(as: right101)
+        case (.advanceWebhook(let left1, let left2), .advanceWebhook(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.skipEvent(let left1, let left2), .skipEvent(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
         case (.putTrigger(let left110), .putTrigger(let right110)): return left110 == right110
         case (.removeTrigger(let left111), .removeTrigger(let right111)): return left111.hasSameBytes(as: right111)
         case (.blockSender(let left120), .blockSender(let right120)): return left120 == right120
@@ -762,16 +822,16 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
         switch self {
-        case .initialize(_):
-            break
-        case .addMember(_):
-            break
-        case .updateMember(_):
-            break
+        case .initialize(let value1):
+            needed = max(needed, value1.versionNeeded)
+        case .addMember(let value2):
+            needed = max(needed, value2.versionNeeded)
+        case .updateMember(let value3):
+            needed = max(needed, value3.versionNeeded)
         case .removeMember(_):
             break
-        case .replaceMember(_, _):
-            break
+        case .replaceMember(_, let value2):
+            needed = max(needed, value2.versionNeeded)
         case .placeShards(_, _):
             break
         case .reportShard(_, _, _, _):
@@ -794,12 +854,12 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             break
         case .setPresence(_, _):
             break
-        case .issueToken(_):
-            break
+        case .issueToken(let value17):
+            needed = max(needed, value17.versionNeeded)
         case .revokeToken(_):
             break
-        case .beginSession(_):
-            break
+        case .beginSession(let value19):
+            needed = max(needed, value19.versionNeeded)
         case .endSession(_, _):
             break
         case .beginEpoch(_):
@@ -831,21 +891,28 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             needed = 3
         case .drainMember(_, _):
             needed = 4
-        case .putBackup(_):
+        case .putBackup(let value34):
             needed = 4
+            needed = max(needed, value34.versionNeeded)
         case .stopBackup:
             needed = 4
         case .reportBackup(_):
             needed = 4
         case .requestDrill:
             needed = 4
-        case .reportDrill(_):
+        case .reportDrill(let value38):
             needed = 4
-        case .restore(_, _, _, _):
+            needed = max(needed, value38.versionNeeded)
+        case .restore(_, _, let value3, _):
             needed = 4
+            for item in value3 { needed = max(needed, item.versionNeeded) }
         case .openCluster(_):
             needed = 4
         case .reportProblems(_, _):
+            needed = 5
+        case .decommissionMember(_):
+            needed = 5
+        case .readmitMember(_):
             needed = 5
         case .setUp(let value50):
             needed = 5
@@ -855,6 +922,14 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putWidget(_):
             needed = 5
         case .removeWidget(_):
+            needed = 5
+        case .putWebhook(_):
+            needed = 5
+        case .removeWebhook(_):
+            needed = 5
+        case .advanceWebhook(_, _):
+            needed = 5
+        case .skipEvent(_, _):
             needed = 5
         case .putTrigger(_):
             needed = 5
@@ -1016,6 +1091,13 @@ package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
         self.admin = try reader.plain(6)
         self.adminToken = try reader.plain(7)
     }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        for item in self.members { needed = max(needed, item.versionNeeded) }
+        needed = max(needed, self.adminToken.versionNeeded)
+        return needed
+    }
 }
 
 /// The first account of a cluster, from the setup link.
@@ -1063,6 +1145,7 @@ package struct FirstAccount: Hashable, Sendable, ProtoMessage, CustomReflectable
         internal var versionNeeded: ClusterVersion {
             var needed = ClusterVersion.first
             needed = max(needed, self.account.versionNeeded)
+            needed = max(needed, self.token.versionNeeded)
             return needed
         }
     }
@@ -1143,6 +1226,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
     package var kind: TokenKind
     /// For a session, the ID of the token that started it.
     package var begunWith: String
+    package var name: String
 
     package init(
         id: String = "",
@@ -1150,7 +1234,8 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
         principal: PrincipalID,
         expiresAt: Timestamp? = nil,
         kind: TokenKind = .access,
-        begunWith: String = ""
+        begunWith: String = "",
+        name: String = ""
     ) {
         self.id = id
         self.secretHash = secretHash
@@ -1158,9 +1243,11 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
         self.expiresAt = expiresAt
         self.kind = kind
         self.begunWith = begunWith
+        self.name = name
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.name)
         writer.plain(6, self.begunWith)
         writer.plain(5, self.kind)
         writer.optional(4, self.expiresAt)
@@ -1176,6 +1263,7 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
         self.expiresAt = try reader.optional(4)
         self.kind = try reader.plain(5)
         self.begunWith = try reader.plain(6)
+        self.name = try reader.plain(7)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1185,6 +1273,13 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
         guard left.expiresAt == right.expiresAt else { return false }
         guard left.kind == right.kind else { return false }
         guard left.begunWith.hasSameBytes(as: right.begunWith) else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.name.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }

@@ -31,6 +31,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case widget(WidgetRecord)
     case blockedSender(BlockedSenderRecord)
     case field(CustomFieldRecord)
+    case webhook(WebhookRecord)
     case view(ViewRecord)
     case trigger(Trigger)
     case article(ArticleRecord)
@@ -64,6 +65,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .widget: 21
         case .blockedSender: 30
         case .field: 22
+        case .webhook: 23
         case .view: 40
         case .trigger: 110
         case .article: 160
@@ -120,6 +122,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(30, value30)
         case .field(let value22):
             writer.put(22, value22)
+        case .webhook(let value23):
+            writer.put(23, value23)
         case .view(let value40):
             writer.put(40, value40)
         case .trigger(let value110):
@@ -181,6 +185,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .blockedSender(try reader.take())
         case 22:
             self = .field(try reader.take())
+        case 23:
+            self = .webhook(try reader.take())
         case 40:
             self = .view(try reader.take())
         case 110:
@@ -216,8 +222,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             needed = max(needed, value8.versionNeeded)
         case .presence(_):
             break
-        case .token(_):
-            break
+        case .token(let value10):
+            needed = max(needed, value10.versionNeeded)
         case .notice(_):
             break
         case .night(let value12):
@@ -235,8 +241,9 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             needed = max(needed, value17.versionNeeded)
         case .provider(_):
             needed = 3
-        case .backup(_):
+        case .backup(let value19):
             needed = 4
+            needed = max(needed, value19.versionNeeded)
         case .restoration(_):
             needed = 4
         case .widget(_):
@@ -244,6 +251,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .blockedSender(_):
             needed = 5
         case .field(_):
+            needed = 5
+        case .webhook(_):
             needed = 5
         case .view(_):
             needed = 5
@@ -383,20 +392,26 @@ package struct Member: Hashable, Sendable, ProtoMessage {
     package var clientAddress: String
     /// The highest cluster version that the node's software supports.
     package var versionKnown: ClusterVersion
+    /// The public key, in DER, that the node's peer certificate must have. Empty if any certificate
+    /// with the node's name is accepted.
+    package var publicKey: [UInt8]
 
     package init(
         id: NodeID,
         peerAddress: String = "",
         clientAddress: String = "",
-        versionKnown: ClusterVersion = .first
+        versionKnown: ClusterVersion = .first,
+        publicKey: [UInt8] = []
     ) {
         self.id = id
         self.peerAddress = peerAddress
         self.clientAddress = clientAddress
         self.versionKnown = versionKnown
+        self.publicKey = publicKey
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.publicKey)
         writer.plain(4, self.versionKnown)
         writer.plain(3, self.clientAddress)
         writer.plain(2, self.peerAddress)
@@ -408,6 +423,7 @@ package struct Member: Hashable, Sendable, ProtoMessage {
         self.peerAddress = try reader.plain(2)
         self.clientAddress = try reader.plain(3)
         self.versionKnown = try reader.plain(4)
+        self.publicKey = try reader.plain(5)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -415,7 +431,14 @@ package struct Member: Hashable, Sendable, ProtoMessage {
         guard left.peerAddress.hasSameBytes(as: right.peerAddress) else { return false }
         guard left.clientAddress.hasSameBytes(as: right.clientAddress) else { return false }
         guard left.versionKnown == right.versionKnown else { return false }
+        guard left.publicKey == right.publicKey else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.publicKey.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -433,6 +456,8 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
     package var isDrained: Bool
     /// The problems that only this node can see, as it last reported them.
     package var problems: [Problem]
+    /// True if the member leaves, or has left, without a successor. No node joins at its address.
+    package var isDecommissioned: Bool
 
     package init(
         member: Member,
@@ -440,7 +465,8 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
         removedAt: Timestamp? = nil,
         successor: NodeID? = nil,
         isDrained: Bool = false,
-        problems: [Problem] = []
+        problems: [Problem] = [],
+        isDecommissioned: Bool = false
     ) {
         self.member = member
         self.joinedAt = joinedAt
@@ -448,9 +474,11 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
         self.successor = successor
         self.isDrained = isDrained
         self.problems = problems
+        self.isDecommissioned = isDecommissioned
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.isDecommissioned)
         writer.repeated(6, self.problems)
         writer.plain(5, self.isDrained)
         writer.optional(4, self.successor)
@@ -466,12 +494,15 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
         self.successor = try reader.optional(4)
         self.isDrained = try reader.plain(5)
         self.problems = try reader.repeated(6)
+        self.isDecommissioned = try reader.plain(7)
     }
 
     package var versionNeeded: ClusterVersion {
         var needed = ClusterVersion.first
+        needed = max(needed, self.member.versionNeeded)
         if !self.isDrained.isProtoDefault { needed = max(needed, 4) }
         if !self.problems.isEmpty { needed = max(needed, 5) }
+        if !self.isDecommissioned.isProtoDefault { needed = max(needed, 5) }
         return needed
     }
 }
@@ -1232,6 +1263,8 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
     package var kind: TokenKind
     /// If this is a session token, the ID of the token that was used to sign in.
     package var begunWith: String
+    /// Tells people the token's use. May be empty.
+    package var name: String
 
     package init(
         id: String = "",
@@ -1242,7 +1275,8 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
         expiresAt: Timestamp? = nil,
         revokedAt: Timestamp? = nil,
         kind: TokenKind,
-        begunWith: String = ""
+        begunWith: String = "",
+        name: String = ""
     ) {
         self.id = id
         self.secretHash = secretHash
@@ -1253,9 +1287,11 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
         self.revokedAt = revokedAt
         self.kind = kind
         self.begunWith = begunWith
+        self.name = name
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.name)
         writer.plain(9, self.begunWith)
         writer.plain(8, self.kind)
         writer.optional(7, self.revokedAt)
@@ -1277,6 +1313,7 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
         self.revokedAt = try reader.optional(7)
         self.kind = try reader.plain(8)
         self.begunWith = try reader.plain(9)
+        self.name = try reader.plain(10)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1289,7 +1326,14 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
         guard left.revokedAt == right.revokedAt else { return false }
         guard left.kind == right.kind else { return false }
         guard left.begunWith.hasSameBytes(as: right.begunWith) else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
         return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.name.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -1439,6 +1483,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case widget = 21
         case blockedSender = 30
         case field = 22
+        case webhook = 23
         case view = 40
         case trigger = 110
         case article = 160
@@ -1459,6 +1504,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .widget: "widget"
             case .blockedSender: "blocked-sender"
             case .field: "field"
+            case .webhook: "webhook"
             case .view: "view"
             case .trigger: "trigger"
             case .article: "article"
@@ -1474,6 +1520,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .widget: 5
             case .blockedSender: 5
             case .field: 5
+            case .webhook: 5
             case .view: 5
             case .trigger: 5
             case .article: 5
@@ -2568,6 +2615,8 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
     /// Backup objects written before this time may be damaged. New copies do not reuse them, and test
     /// restores do not read them.
     package var trustedFrom: Timestamp
+    /// The session token of temporary S3 credentials, encrypted like `secret`.
+    package var sessionToken: [UInt8]
 
     package init(
         target: BackupTarget,
@@ -2576,7 +2625,8 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
         keep: TimeSpan,
         begunAt: Timestamp,
         requestedAt: Timestamp,
-        trustedFrom: Timestamp
+        trustedFrom: Timestamp,
+        sessionToken: [UInt8] = []
     ) {
         self.target = target
         self.secret = secret
@@ -2585,9 +2635,11 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
         self.begunAt = begunAt
         self.requestedAt = requestedAt
         self.trustedFrom = trustedFrom
+        self.sessionToken = sessionToken
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(8, self.sessionToken)
         writer.plain(7, self.trustedFrom)
         writer.plain(6, self.requestedAt)
         writer.plain(5, self.begunAt)
@@ -2605,6 +2657,13 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
         self.begunAt = try reader.plain(5)
         self.requestedAt = try reader.plain(6)
         self.trustedFrom = try reader.plain(7)
+        self.sessionToken = try reader.plain(8)
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        if !self.sessionToken.isProtoDefault { needed = max(needed, 5) }
+        return needed
     }
 }
 
@@ -2646,6 +2705,13 @@ package struct BackupRecord: Hashable, Sendable, ProtoMessage, CustomReflectable
             self.drillRequestedAt = try reader.plain(3)
             self.drill = try reader.plain(4)
             self.verifiedAt = try reader.plain(5)
+        }
+
+        internal var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            needed = max(needed, self.plan.versionNeeded)
+            needed = max(needed, self.drill.versionNeeded)
+            return needed
         }
     }
 
@@ -2689,6 +2755,7 @@ package struct BackupRecord: Hashable, Sendable, ProtoMessage, CustomReflectable
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// Records that the cluster was made from a backup, or from one disk of a former cluster.
@@ -2761,5 +2828,123 @@ package struct NotificationMark: Hashable, Sendable, ProtoMessage {
         self.principal = try reader.plain(1)
         self.through = try reader.plain(2)
         self.attemptedAt = try reader.optional(3)
+    }
+}
+
+/// See `v1.Webhook` for the fields.
+package struct WebhookRecord: Hashable, Sendable, ProtoMessage {
+    package var name: String
+    package var url: String
+    package var principal: String
+    /// Unique, in the order of `WebhookEventType`.
+    package var events: [String]
+    package var isTextOnly: Bool
+    package var isPaused: Bool
+    /// Encrypted with a key that the nodes hold. A command replaces it only with `secret_renewed_at`.
+    package var secret: [UInt8]
+    package var secretRenewedAt: Timestamp
+    package var lastSkipped: String
+    /// In a command, only a new webhook's counts.
+    package var progress: WebhookProgress
+
+    package init(
+        name: String = "",
+        url: String = "",
+        principal: String = "",
+        events: [String] = [],
+        isTextOnly: Bool = false,
+        isPaused: Bool = false,
+        secret: [UInt8] = [],
+        secretRenewedAt: Timestamp = .zero,
+        lastSkipped: String = "",
+        progress: WebhookProgress = WebhookProgress()
+    ) {
+        self.name = name
+        self.url = url
+        self.principal = principal
+        self.events = events
+        self.isTextOnly = isTextOnly
+        self.isPaused = isPaused
+        self.secret = secret
+        self.secretRenewedAt = secretRenewedAt
+        self.lastSkipped = lastSkipped
+        self.progress = progress
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.progress)
+        writer.plain(9, self.lastSkipped)
+        writer.plain(8, self.secretRenewedAt)
+        writer.plain(7, self.secret)
+        writer.plain(6, self.isPaused)
+        writer.plain(5, self.isTextOnly)
+        writer.repeated(4, self.events)
+        writer.plain(3, self.principal)
+        writer.plain(2, self.url)
+        writer.plain(1, self.name)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.url = try reader.plain(2)
+        self.principal = try reader.plain(3)
+        self.events = try reader.repeated(4)
+        self.isTextOnly = try reader.plain(5)
+        self.isPaused = try reader.plain(6)
+        self.secret = try reader.plain(7)
+        self.secretRenewedAt = try reader.plain(8)
+        self.lastSkipped = try reader.plain(9)
+        self.progress = try reader.plain(10)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.url.hasSameBytes(as: right.url) else { return false }
+        guard left.principal.hasSameBytes(as: right.principal) else { return false }
+        guard left.events.hasSameBytes(as: right.events) else { return false }
+        guard left.isTextOnly == right.isTextOnly else { return false }
+        guard left.isPaused == right.isPaused else { return false }
+        guard left.secret == right.secret else { return false }
+        guard left.secretRenewedAt == right.secretRenewedAt else { return false }
+        guard left.lastSkipped.hasSameBytes(as: right.lastSkipped) else { return false }
+        guard left.progress == right.progress else { return false }
+        return true
+    }
+}
+
+/// The point from which a new coordinator goes on with a webhook.
+package struct WebhookProgress: Hashable, Sendable, ProtoMessage {
+    /// The cluster's incarnation, to whose feeds the positions belong.
+    package var incarnation: UInt64
+    /// For each shard, the last position of its feed that needs no more sending.
+    package var positions: [UInt64]
+    package var failing: [WebhookDelivery]
+    /// Newest first.
+    package var latest: [WebhookDelivery]
+
+    package init(
+        incarnation: UInt64 = 0,
+        positions: [UInt64] = [],
+        failing: [WebhookDelivery] = [],
+        latest: [WebhookDelivery] = []
+    ) {
+        self.incarnation = incarnation
+        self.positions = positions
+        self.failing = failing
+        self.latest = latest
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(4, self.latest)
+        writer.repeated(3, self.failing)
+        writer.repeated(2, self.positions)
+        writer.plain(1, self.incarnation)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.incarnation = try reader.plain(1)
+        self.positions = try reader.repeated(2)
+        self.failing = try reader.repeated(3)
+        self.latest = try reader.repeated(4)
     }
 }

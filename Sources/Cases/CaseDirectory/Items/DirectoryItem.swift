@@ -62,6 +62,8 @@ enum DirectoryEdit {
         case .putReply(let reply): self = .put(reply)
         case .putWidget(let widget): self = .put(widget)
         case .removeWidget(let name): self = .remove(WidgetRecord.self, name)
+        case .putWebhook(let webhook): self = .put(webhook)
+        case .removeWebhook(let name): self = .remove(WebhookRecord.self, name)
         case .putTrigger(let trigger): self = .put(trigger)
         case .removeTrigger(let name): self = .remove(Trigger.self, name)
         case .blockSender(let sender): self = .put(sender)
@@ -93,6 +95,7 @@ extension SystemRecord {
         case .provider(let provider): provider
         case .reply(let reply): reply
         case .widget(let widget): widget
+        case .webhook(let webhook): webhook
         case .trigger(let trigger): trigger
         case .blockedSender(let sender): sender
         case .field(let field): field

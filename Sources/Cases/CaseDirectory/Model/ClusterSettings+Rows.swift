@@ -202,6 +202,24 @@ extension ClusterSettings {
             { assign(["on": true, "off": false][$1], to: &$0.masksCardNumbers) }
         ),
         row(
+            "private-webhooks",
+            "on or off",
+            "off",
+            "Webhooks may reach private networks and the nodes' own machines. Link-local addresses stay refused.",
+            since: 5,
+            { $0.allowsPrivateWebhooks ? "on" : "off" },
+            { assign(["on": true, "off": false][$1], to: &$0.allowsPrivateWebhooks) }
+        ),
+        row(
+            "crm-link",
+            "a link with {email}, {phone}, {name} or {company} after its host, as https://crm.example.com/find?q={email}, or nothing",
+            "",
+            "The link \"Open in CRM\" on a customer's profile.",
+            since: 5,
+            { $0.crmLink },
+            { assign($1.isEmpty || CRMLink($1) != nil ? $1 : nil, to: &$0.crmLink) }
+        ),
+        row(
             "setup-checklist",
             "on or off",
             "on",

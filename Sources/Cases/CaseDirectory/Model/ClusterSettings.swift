@@ -33,6 +33,11 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The load balancers that are believed about a browser's address, as `AddressRange` reads them.
     package internal(set) var trustedProxies: [String] = []
 
+    /// Whether webhooks may reach private networks and the nodes' own machines.
+    package internal(set) var allowsPrivateWebhooks = false
+    /// The URL of a customer in the CRM, with placeholders; see `CRMLink`. May be empty.
+    package internal(set) var crmLink = ""
+
     /// The destination of outgoing mail: an SMTP relay's URL without a password, or the absolute
     /// path of a directory. If empty, no mail is sent.
     package internal(set) var mailRelay = ""

@@ -88,6 +88,7 @@ extension SystemState {
             var plan = backup?.plan
             plan?.secret = []
             plan?.key = []
+            plan?.sessionToken = []
             let record = plan.map { SystemRecord.backup(BackupRecord(plan: $0)) }
             return AuditedRow(subject: .backup, name: "", record: record)
         case .openCluster:
@@ -96,6 +97,12 @@ extension SystemState {
         case .addQuestion(_, let name):
             let record = article(name)?.withoutSecrets.record
             return AuditedRow(subject: .article, name: name, record: record)
+        case .skipEvent(_, let name):
+            return AuditedRow(
+                subject: .webhook,
+                name: name,
+                record: webhook(name)?.withoutSecrets.record
+            )
         case .setEmailNotifications(let id, _, _):
             return AuditedRow(subject: .principal, name: id.rawValue, record: principal(id)?.record)
         case .putView(let view, let oldName): return auditedRow(of: view, replacing: oldName)
@@ -103,7 +110,8 @@ extension SystemState {
         case .issueToken(let token): return row(ofToken: token.id)
         case .revokeToken(let id): return row(ofToken: id)
         case .addMember(let member), .updateMember(let member): return row(ofMember: member.id)
-        case .removeMember(let id), .replaceMember(let id, _), .drainMember(let id, _):
+        case .removeMember(let id), .replaceMember(let id, _), .drainMember(let id, _),
+            .decommissionMember(let id), .readmitMember(let id):
             return row(ofMember: id)
         default:
             guard let (type, name) = DirectoryEdit(command)?.target else { return nil }

@@ -17,7 +17,9 @@ extension SystemState {
             done.publicAddress = !settings.deskAddress.isEmpty
             done.hours = queues.contains { !$0.service.hours.week.isEmpty }
             done.sla = queues.contains { !$0.service.levels.isEmpty }
-            done.teammates = principalTable.count { $0.role.isPerson } > 1
+            // The account of an API token has no team, and is no teammate.
+            done.teammates =
+                principalTable.count { $0.role.isPerson && ($0.isAdmin || !$0.teams.isEmpty) } > 1
             done.backup = backup != nil
         }
     }

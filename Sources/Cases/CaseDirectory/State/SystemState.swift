@@ -36,6 +36,7 @@ package struct SystemState: Sendable, Equatable {
     var replyTable = Table<TextKey, CannedReply>()
     var viewTable = Table<TextKey, ViewRecord>()
     var widgetTable = Table<TextKey, WidgetRecord>()
+    var webhookTable = Table<TextKey, WebhookRecord>()
     var triggerTable = Table<TextKey, Trigger>()
     var blockedTable = Table<TextKey, BlockedSenderRecord>()
     var fieldTable = Table<TextKey, CustomFieldRecord>()

@@ -42,6 +42,7 @@ extension CaseClient.Directory {
     /// is revoked, and another one is issued.
     /// - Parameters:
     ///   - principal: The token's owner.
+    ///   - name: Tells people the token's use, such as `CRM`.
     ///   - lifetime: For example 30d or 12h. Empty means unlimited, or 7d with `signsInOnce`.
     ///   - signsInOnce: If true, the token is valid only for a single sign-in to the desk.
     ///   - options: With an idempotency key of your own, the token of a repeated call stays, because
@@ -50,12 +51,14 @@ extension CaseClient.Directory {
     /// - Throws: The cluster's refusal, or `unavailable` if every response was lost.
     public func issueToken(
         for principal: String,
+        name: String = "",
         lifetime: String = "",
         signsInOnce: Bool = false,
         options: CaseCallOptions = CaseCallOptions()
     ) async throws(CaseClientError) -> IssueTokenResponse {
         let request = IssueTokenRequest.with {
             ($0.principal, $0.lifetime, $0.signsInOnce) = (principal, lifetime, signsInOnce)
+            $0.name = name
         }
         for _ in 0..<Self.issuesMax {
             let token = try await client.command(DirectoryMethods.issueToken, request, options)

@@ -47,6 +47,18 @@ extension CaseClient {
             try await client.write(BackupsMethods.verify, .init(), options)
         }
 
+        /// Proves that a copy of the rescue file has all that a restore or a new node needs today. Fails
+        /// with INVALID_ARGUMENT, which names the parts that differ, if it has not.
+        /// - Parameters:
+        ///   - content: The text of a copy of `rescue.json`.
+        ///   - options: The deadline and token of this call.
+        public func checkRescueFile(
+            _ content: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.read(BackupsMethods.checkRescueFile, .with { $0.content = content }, options)
+        }
+
         /// Stops the backup and deletes its credentials. Data that is already backed up is kept.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
@@ -381,6 +393,137 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
             try await client.command(DirectoryMethods.restore, .with { $0.subject = subject; $0.name = name }, options).directoryVersion
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Triggers`.
+    public var triggers: Triggers { Triggers(client: self) }
+
+    /// Manages the one ordered list of triggers. Requires a supervisor or an admin; changes also need
+    /// cluster version 5.
+    public struct Triggers: Sendable {
+        let client: CaseClient
+
+        /// Lists all triggers in their order.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func list(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ListTriggersResponse {
+            try await client.read(TriggersMethods.list, .init(), options)
+        }
+
+        /// Removes a trigger. `Directory.Restore` brings it back.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func remove(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(TriggersMethods.remove, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Returns those of the caller's last 1,000 cases that meet a trigger's conditions, as they were
+        /// when they were created. Changes nothing. Requires a supervisor, because admins see no cases.
+        /// - Parameters:
+        ///   - trigger: The trigger. Only its conditions count, and it need not be saved. Required.
+        ///   - options: The deadline and token of this call.
+        public func test(
+            _ trigger: Trigger,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> TestTriggerResponse {
+            try await client.read(TriggersMethods.test, .with { $0.trigger = trigger }, options.slow)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Webhooks`.
+    public var webhooks: Webhooks { Webhooks(client: self) }
+
+    /// Manages webhooks, which follow the Standard Webhooks specification. Requires an admin; changes
+    /// also need cluster version 5.
+    public struct Webhooks: Sendable {
+        let client: CaseClient
+
+        /// Lists all webhooks, sorted by name.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The webhooks.
+        public func list(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Webhook] {
+            try await client.read(WebhooksMethods.list, .init(), options).webhooks
+        }
+
+        /// Removes a webhook. Events that wait are never sent.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func remove(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(WebhooksMethods.remove, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Returns the secret with which a receiver verifies the signatures.
+        /// - Parameters:
+        ///   - name: The webhook's name. Required.
+        ///   - renew: If true, a new secret replaces the old one at once.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: `whsec_` and 32 bytes in base64.
+        @discardableResult
+        public func secret(
+            of name: String,
+            renew: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> String {
+            try await client.write(WebhooksMethods.secret, .with { $0.name = name; $0.renew = renew }, options).secret
+        }
+
+        /// Sends an event of the type `webhook.test` once. If it arrives, failed events are tried at once.
+        /// - Parameters:
+        ///   - name: The webhook's name. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The attempt, whose `problem` is empty if the test arrived.
+        @discardableResult
+        public func test(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> WebhookDelivery {
+            try await client.write(WebhooksMethods.test, .with { $0.name = name }, options.slow).delivery
+        }
+
+        /// Returns the latest deliveries and the failing events, as of about a second ago.
+        /// - Parameters:
+        ///   - name: The webhook's name. Required.
+        ///   - options: The deadline and token of this call.
+        public func deliveries(
+            of name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> WebhookDeliveries {
+            try await client.read(WebhooksMethods.deliveries, .with { $0.name = name }, options)
+        }
+
+        /// Gives up on a failing event, so that those behind it are sent.
+        /// - Parameters:
+        ///   - eventID: An ID from `WebhookDeliveries.failing`. Required.
+        ///   - name: The webhook's name. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func skip(
+            _ eventID: String,
+            of name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(WebhooksMethods.skip, .with { $0.eventID = eventID; $0.name = name }, options)
         }
     }
 }
@@ -871,51 +1014,6 @@ extension CaseClient {
 }
 
 extension CaseClient {
-    /// The calls of the service `Triggers`.
-    public var triggers: Triggers { Triggers(client: self) }
-
-    /// Manages the one ordered list of triggers. Requires a supervisor or an admin; changes also need
-    /// cluster version 5.
-    public struct Triggers: Sendable {
-        let client: CaseClient
-
-        /// Lists all triggers in their order.
-        /// - Parameters:
-        ///   - options: The deadline and token of this call.
-        public func list(
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> ListTriggersResponse {
-            try await client.read(TriggersMethods.list, .init(), options)
-        }
-
-        /// Removes a trigger. `Directory.Restore` brings it back.
-        /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
-        ///   - options: The idempotency key, deadline and token of this call.
-        /// - Returns: The directory's version after the change.
-        @discardableResult
-        public func remove(
-            _ name: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(TriggersMethods.remove, .with { $0.name = name }, options).directoryVersion
-        }
-
-        /// Returns those of the caller's last 1,000 cases that meet a trigger's conditions, as they were
-        /// when they were created. Changes nothing. Requires a supervisor, because admins see no cases.
-        /// - Parameters:
-        ///   - trigger: The trigger. Only its conditions count, and it need not be saved. Required.
-        ///   - options: The deadline and token of this call.
-        public func test(
-            _ trigger: Trigger,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> TestTriggerResponse {
-            try await client.read(TriggersMethods.test, .with { $0.trigger = trigger }, options.slow)
-        }
-    }
-}
-
-extension CaseClient {
     /// The calls of the service `Access`.
     public var access: Access { Access(client: self) }
 
@@ -1251,6 +1349,35 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt32 {
             try await client.write(ClusterMethods.drainNode, .with { $0.nodeID = nodeID; $0.undo = undo }, options).groupsNeeding
+        }
+
+        /// Moves a node's replicas to the others, and then removes it. Its name stays refused until
+        /// ReadmitNode. Three nodes must remain, and all of them must be up. Idempotent: repeat the call
+        /// until `removed` is true. Needs admin, and cluster version 5.
+        /// - Parameters:
+        ///   - node: The node's ID, its host name, the first label of that name, or one of its addresses. Required.
+        ///   - watchOnly: Makes the call fail, instead of beginning again, if the decommission was cancelled.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func decommissionNode(
+            _ node: String,
+            watchOnly: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> DecommissionResponse {
+            try await client.write(ClusterMethods.decommissionNode, .with { $0.node = node; $0.watchOnly = watchOnly }, options)
+        }
+
+        /// Lets an empty node join under a decommissioned name, or cancels a decommission that is under
+        /// way. Idempotent. Needs admin, and cluster version 5.
+        /// - Parameters:
+        ///   - node: The node, named as in DecommissionRequest. Required.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func readmitNode(
+            _ node: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> DecommissionResponse {
+            try await client.write(ClusterMethods.readmitNode, .with { $0.node = node }, options)
         }
 
         /// Reports how far a node has caught up on its assigned replicas, as seen by the group leaders.

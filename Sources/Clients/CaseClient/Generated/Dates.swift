@@ -317,6 +317,22 @@ extension Token {
     }
 }
 
+extension TriggerMatch {
+    /// The time at which the case was created.
+    public var createdAt: Date {
+        get { Date(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
+    }
+}
+
+extension Webhook {
+    /// The time at which the secret was last replaced, or 0. Read only.
+    public var secretRenewedAt: Date? {
+        get { Date?(milliseconds: secretRenewedAtMs) }
+        set { secretRenewedAtMs = newValue.milliseconds }
+    }
+}
+
 extension CustomerNote {
     /// The time at which the note was written.
     public var at: Date {
@@ -393,14 +409,6 @@ extension Mailbox {
     public var connectedAt: Date? {
         get { Date?(milliseconds: connectedAtMs) }
         set { connectedAtMs = newValue.milliseconds }
-    }
-}
-
-extension TriggerMatch {
-    /// The time at which the case was created.
-    public var createdAt: Date {
-        get { Date(milliseconds: createdAtMs) }
-        set { createdAtMs = newValue.milliseconds }
     }
 }
 

@@ -51,7 +51,8 @@ struct SpamStep {
         case .blocked: Strip(text: "\(t("Marked as spam. The sender is blocked."))", button: undo)
         case .notBlocked:
             Strip(
-                text: "\(t("Marked as spam. This sender can't be blocked safely."))",
+                text:
+                    "\(t("Marked as spam. This sender is blocked only if a supervisor adds them in Settings."))",
                 button: undo
             )
         case .unblocked: Strip(text: "\(t("Case restored. The sender is no longer blocked."))")

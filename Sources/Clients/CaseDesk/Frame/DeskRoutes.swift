@@ -1,5 +1,6 @@
 import CaseChannels
 import CaseClient
+import CaseHTTP
 import CaseModel
 import Foundation
 import HTTP1Transport
@@ -26,8 +27,9 @@ struct DeskRoutes: Sendable {
     let now: @Sendable () -> Date
     let logger: Logger
 
-    func router(beside channels: ChannelRoutes) -> DeskRouter {
+    func router(beside channels: ChannelRoutes, _ api: HTTPAPI) -> DeskRouter {
         let router = Router()
+        api.add(to: router, isSecure: isSecure)
         // A middleware applies only to later routes. Other sites may frame and post to these.
         channels.add(to: router)
         router.add(middleware: PagePolicy(logger: logger))

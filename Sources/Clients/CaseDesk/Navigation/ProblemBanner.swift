@@ -39,6 +39,7 @@ enum ProblemBanner {
         case .searchIndex: t("Searches may miss cases until an admin has fixed it.")
         case .embeddings: t("Articles are suggested without it until it works again.")
         case .languageModel: t("Drafts and summaries are unavailable until it works again.")
+        case .webhook: t("Its events wait, and are sent once it works again.")
         case nil: t("Please tell an admin.")
         }
     }
@@ -49,6 +50,7 @@ enum ProblemBanner {
         case .mailbox: SettingsSection.mailboxes.path
         case .relay where problem.reason == Problem.noSender: SettingsSection.queues.path
         case .relay: problem.subject.isEmpty ? nil : SettingsSection.mailboxes.path
+        case .webhook: "\(SettingsSection.webhooks.path)?name=\(DeskView.encoded(problem.subject))"
         case .backup: SettingsSection.backup.path
         case .queueWithoutAgents: SettingsSection.people.path
         case .embeddings, .languageModel: SettingsSection.models.path

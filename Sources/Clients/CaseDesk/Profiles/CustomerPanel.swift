@@ -52,7 +52,7 @@ struct CustomerPanel {
             remarks.isEmpty ? nil : "<small>\(remarks.joined(separator: " · "))</small>"
         return """
             <div class="who">\(Frame.face(name, isOurs: false, isLarge: true))<div>\(title)\(below)</div></div>
-            <ul class="ways">\(addresses)\(phones)</ul>\(trust)\(profile?.suggestion(opened.suggestedCustomer))\(notes)
+            <ul class="ways">\(addresses)\(phones)\(crm)</ul>\(trust)\(profile?.suggestion(opened.suggestedCustomer))\(notes)
             """
     }
 
@@ -84,6 +84,10 @@ struct CustomerPanel {
                 : #"<span class="cut" title="\#(number)">\#(number)</span>"#
             return "<li>\(Icon.call.html())\(shown)</li>"
         }
+    }
+
+    private var crm: HTML? {
+        customer.crmLink(look: "link", t).map { "<li>\(Icon.link.html())\($0)</li>" }
     }
 
     /// Says how far a visitor's name and address can be trusted.
@@ -134,6 +138,14 @@ struct CustomerPanel {
             <section class="others"><header class="row"><h2>\(t("Other cases"))</h2><a class="link push" href="\(all)" \
             data-command="\(command)" title="\(command)">\(count == 0 ? t("Show all") : t("Show all \(count)"))</a></header><ul>\(rows)</ul></section>
             """
+    }
+}
+
+extension Customer {
+    func crmLink(look: String, _ t: Language) -> HTML? {
+        guard !crmLink.isEmpty else { return nil }
+        return
+            #"<a class="\#(look)" href="\#(crmLink)" target="_blank" rel="noreferrer" data-command>\#(t("Open in CRM"))</a>"#
     }
 }
 

@@ -63,7 +63,8 @@ struct ProfilePage {
     }
 
     private var buttons: HTML? {
-        guard forms.mayEdit else { return nil }
+        let crm = customer.crmLink(look: "button", t)
+        guard forms.mayEdit else { return crm.map { #"<div class="row push">\#($0)</div>"# } }
         let write = customer.addresses.first.map { address -> HTML in
             let query =
                 "address=\(DeskView.encoded(address))&name=\(DeskView.encoded(customer.name))"
@@ -83,7 +84,7 @@ struct ProfilePage {
             ]
         }
         let more = Menu(label: t("More"), icon: .more, key: ".", items: items)
-        return #"<div class="row push">\#(write)\#(call)\#(more)</div>"#
+        return #"<div class="row push">\#(crm)\#(write)\#(call)\#(more)</div>"#
     }
 
     // MARK: Cases

@@ -72,7 +72,7 @@ struct Breakdown: Component {
                 + zip(titles, metrics).map { .init(title: $0, isNumber: $1.unit != .seconds) },
             rows: rows.enumerated().map { index, row in [link(to: row)] + columns.map { $0[index] }
             },
-            empty: t("No data for this period.")
+            empty: t("No data for this period. Samples are not counted.")
         )
     }
 

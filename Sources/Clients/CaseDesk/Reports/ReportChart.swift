@@ -39,7 +39,8 @@ enum ReportChart: String, CaseIterable {
         switch (self, interval) {
         case (.backlog, _):
             t("Cases that are not resolved: unassigned, open, and pending or parked.")
-        case (.quality, _): t("The share of SLA targets met, and of cases resolved with one reply.")
+        case (.quality, _):
+            t("The share of SLA targets met, and of cases resolved at the first contact.")
         case (.volume, .hour): t("Cases per hour")
         case (.volume, .week): t("Cases per week")
         case (.volume, .month): t("Cases per month")

@@ -33,6 +33,9 @@ struct SettingsData: Sendable {
     /// The result of "Test" on a trigger's form.
     var triggerTest: TestTriggerResponse?
     var widgets: [Widget] = []
+    var webhooks: [Webhook] = []
+    /// The deliveries of the webhook that the URL names.
+    var deliveries = WebhookDeliveries()
     /// True if the help desk can send email to the visitors of `widget`.
     var sendsEmail = true
     /// The tokens that are still valid.

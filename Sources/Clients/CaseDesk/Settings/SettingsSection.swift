@@ -12,6 +12,9 @@ enum SettingsSection: String, CaseIterable, Sendable {
     case chat, form
     case visitors = "visitor-limits"
     case telephone
+    case tokens = "api-tokens"
+    case webhooks
+    case crm = "crm-link"
     case models, backup, audit
 
     /// The sections that a user may open. Supervisors manage the rules of daily work, and admins
@@ -42,6 +45,9 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .form: t("Web form")
         case .visitors: t("Chat and form limits")
         case .telephone: t("Telephone")
+        case .tokens: t("API tokens")
+        case .webhooks: t("Webhooks")
+        case .crm: t("CRM link")
         case .models: t("AI models")
         case .backup: t("Backup")
         case .audit: t("Audit log")
@@ -79,6 +85,10 @@ enum SettingsSection: String, CaseIterable, Sendable {
                 "These stop floods of spam. A refused visitor keeps their text, and sees your email address."
             )
         case .telephone: t("Your phone system reports its calls, and each call gets a case.")
+        case .tokens: t("With a token, another system can read, create and change cases.")
+        case .webhooks:
+            t("A webhook tells another system, such as a CRM or a chat room, when a case changes.")
+        case .crm: t("Agents get the link “Open in CRM” beside each customer.")
         case .models: t("Both are optional. Suggestions and the AI agent work without them.")
         case .audit: t("Every change to settings, people and tokens is recorded here.")
         }
@@ -91,6 +101,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .queues: t("Cases")
         case .mailboxes: t("Email")
         case .chat: t("More channels")
+        case .tokens: t("Integrations")
         case .models: t("System")
         default: nil
         }
@@ -105,6 +116,7 @@ enum SettingsSection: String, CaseIterable, Sendable {
         case .fields: "field"
         case .replies: "reply"
         case .triggers: "trigger"
+        case .webhooks: "webhook"
         case .chat, .form: "widget"
         default: nil
         }

@@ -4,14 +4,27 @@ import Synchronization
 ///
 /// A call that is released without being completed ends with INTERNAL.
 package final class UnaryCall: Sendable {
+    /// The receiver of the outcome.
+    enum Target: Sendable {
+        case stream(ServerStreamTarget)
+        case local(LocalCall.Outcome)
+
+        func complete(_ result: Result<[UInt8], RPCStatus>, _ metadata: RPCMetadata) {
+            switch self {
+            case .stream(let stream): stream.complete(result, metadata)
+            case .local(let outcome): outcome.set(result)
+            }
+        }
+    }
+
     package let context: RPCContext
     /// The request's bytes.
     package let message: [UInt8]
 
-    private let target: ServerStreamTarget
+    private let target: Target
     private let isCompleted = Atomic(false)
 
-    init(context: RPCContext, message: [UInt8], target: ServerStreamTarget) {
+    init(context: RPCContext, message: [UInt8], target: Target) {
         self.context = context
         self.message = message
         self.target = target

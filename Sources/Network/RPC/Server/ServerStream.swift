@@ -245,7 +245,7 @@ final class ServerStream: HTTP2StreamDelegate {
         let target = makeTarget(stream)
         switch route {
         case .unary(let handler):
-            handler(UnaryCall(context: context, message: request, target: target))
+            handler(UnaryCall(context: context, message: request, target: .stream(target)))
         case .serverStream(let handler):
             let writer = startWriter(target)
             handler(ServerStreamCall(context: context, message: request, writer: writer))

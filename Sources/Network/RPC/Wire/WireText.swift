@@ -4,11 +4,13 @@ import NIOCore
 /// `%XX`.
 enum PercentText {
     static func encode(_ text: String) -> String {
-        if text.utf8.allSatisfy({ isPlain($0) }) { return text }
+        // HTTP/2 forbids a space at either end of a field's value.
+        let isPadded = text.utf8.first == 0x20 || text.utf8.last == 0x20
+        if !isPadded, text.utf8.allSatisfy({ isPlain($0) }) { return text }
         let digits = Array("0123456789ABCDEF".utf8)
         var encoded: [UInt8] = []
-        for byte in text.utf8 {
-            if isPlain(byte) {
+        for (index, byte) in text.utf8.enumerated() {
+            if isPlain(byte), byte != 0x20 || index > 0 && index < text.utf8.count - 1 {
                 encoded.append(byte)
             } else {
                 encoded += [0x25, digits[Int(byte >> 4)], digits[Int(byte & 15)]]

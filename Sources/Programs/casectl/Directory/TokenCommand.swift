@@ -30,6 +30,9 @@ struct TokenCommand: AsyncParsableCommand {
         @Argument(help: "The token's owner: a name in the directory.")
         var principal: String
 
+        @Option(help: "A name that tells people the token's use, such as CRM.")
+        var name: String?
+
         @Option(
             help: """
                 How long the token is valid, such as 30d or 12h. Default: forever, or 7d with \
@@ -54,6 +57,7 @@ struct TokenCommand: AsyncParsableCommand {
                 try Files.requireNew(to)
                 let token = try await session.client.directory.issueToken(
                     for: principal,
+                    name: name ?? "",
                     lifetime: lifetime ?? "",
                     signsInOnce: once,
                     options: session.call
@@ -96,7 +100,7 @@ struct TokenCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             try session.show(
                 try await session.client.directory.tokens(),
-                columns: ["id", "principal", "kind", "created_at", "expires_at", "revoked"]
+                columns: ["id", "principal", "kind", "created_at", "expires_at", "revoked", "name"]
             )
         }
     }

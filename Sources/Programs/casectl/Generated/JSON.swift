@@ -538,7 +538,8 @@ extension Customer: JSONConvertible {
             "addresses": addresses,
             "phones": phones,
             "notes": notes,
-            "merges": merges
+            "merges": merges,
+            "crm_link": JSONValue.optional(crmLink)
         ]
     }
 }
@@ -763,7 +764,47 @@ extension Token: JSONConvertible {
             "kind": kind.label,
             "created_at": Times.json(createdAtMs),
             "expires_at": Times.json(expiresAtMs),
-            "revoked": revoked
+            "revoked": revoked,
+            "name": JSONValue.optional(name)
+        ]
+    }
+}
+
+extension Webhook: JSONConvertible {
+    var json: JSONValue {
+        [
+            "name": name,
+            "url": url,
+            "account": JSONValue.optional(principal),
+            "events": events,
+            "text_only": textOnly,
+            "paused": paused,
+            "problem": JSONValue.optional(problem),
+            "secret_renewed_at": Times.json(secretRenewedAtMs)
+        ]
+    }
+}
+
+extension WebhookDelivery: JSONConvertible {
+    var json: JSONValue {
+        [
+            "event_id": eventID,
+            "type": type,
+            "case_id": JSONValue.optional(caseID),
+            "at": Times.json(at),
+            "attempt": attempt,
+            "status": JSONValue.optional(status),
+            "problem": JSONValue.optional(problem)
+        ]
+    }
+}
+
+extension WebhookDeliveries: JSONConvertible {
+    var json: JSONValue {
+        [
+            "waiting": waiting,
+            "failing": failing,
+            "latest": latest
         ]
     }
 }
@@ -970,7 +1011,8 @@ extension NodeStatus: JSONConvertible {
             "address": address,
             "peer_address": peerAddress,
             "alive": alive,
-            "drained": drained
+            "drained": drained,
+            "leaving": leaving
         ]
     }
 }
@@ -1067,7 +1109,8 @@ extension BackupStatus: JSONConvertible {
             "verified_at": Times.json(verifiedAtMs),
             "drill_running": isDrilling,
             "drill_cases": drill.cases,
-            "drill_problem": JSONValue.optional(drill.problem)
+            "drill_problem": JSONValue.optional(drill.problem),
+            "drill_completed": JSONValue.optional(drill.completed)
         ]
     }
 }

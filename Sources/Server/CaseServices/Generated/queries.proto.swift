@@ -45,7 +45,8 @@ enum ShardQuestion {
         190: CountAssisted.self,
         191: ListAssisted.self,
         192: ReadOpenQuestions.self,
-        240: ReadNotifications.self
+        240: ReadNotifications.self,
+        241: ReadWebhookEvent.self
     ]
 }
 
@@ -85,6 +86,7 @@ extension CountAssisted { static let fieldNumber: UInt64 = 190 }
 extension ListAssisted { static let fieldNumber: UInt64 = 191 }
 extension ReadOpenQuestions { static let fieldNumber: UInt64 = 192 }
 extension ReadNotifications { static let fieldNumber: UInt64 = 240 }
+extension ReadWebhookEvent { static let fieldNumber: UInt64 = 241 }
 
 /// The error that the client receives instead of a result.
 package struct QueryFailure: Hashable, Sendable, ProtoMessage {
@@ -2013,5 +2015,86 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
         guard left.reason == right.reason else { return false }
         guard left.at == right.at else { return false }
         return true
+    }
+}
+
+/// Finds the next change that a webhook wants.
+package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        /// The event's position, or without an event the last one that was examined.
+        package var position: UInt64
+        /// True if the feed goes on after `position`.
+        package var hasMore: Bool
+        /// Without its ID, text and URL.
+        package var event: WebhookEvent?
+
+        package init(
+            position: UInt64 = 0,
+            hasMore: Bool = false,
+            event: WebhookEvent? = nil
+        ) {
+            self.position = position
+            self.hasMore = hasMore
+            self.event = event
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(3, self.event)
+            writer.plain(2, self.hasMore)
+            writer.plain(1, self.position)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.position = try reader.plain(1)
+            self.hasMore = try reader.plain(2)
+            self.event = try reader.optional(3)
+        }
+
+        package var versionNeeded: ClusterVersion {
+            var needed = ClusterVersion.first
+            if let item = self.event { needed = max(needed, item.versionNeeded) }
+            return needed
+        }
+    }
+
+    package var caller: Actor
+    /// A position of the feed.
+    package var after: UInt64
+    /// See `v1.Webhook.events`.
+    package var events: [String]
+
+    package init(
+        caller: Actor,
+        after: UInt64 = 0,
+        events: [String] = []
+    ) {
+        self.caller = caller
+        self.after = after
+        self.events = events
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.events)
+        writer.plain(2, self.after)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.after = try reader.plain(2)
+        self.events = try reader.repeated(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.caller == right.caller else { return false }
+        guard left.after == right.after else { return false }
+        guard left.events.hasSameBytes(as: right.events) else { return false }
+        return true
+    }
+
+    package var versionNeeded: ClusterVersion {
+        var needed = ClusterVersion.first
+        needed = max(needed, self.caller.versionNeeded)
+        return needed
     }
 }

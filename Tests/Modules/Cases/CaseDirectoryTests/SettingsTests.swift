@@ -16,7 +16,7 @@ import Testing
                 "visitor-lines=30", "visitor-line-bytes=4096", "mail-relay=", "desk-address=",
                 "centre-name=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",
-                "mask-card-numbers=on",
+                "mask-card-numbers=on", "private-webhooks=off", "crm-link=",
                 "setup-checklist=on",
                 "chat-email-delay=2m", "ai-chat-wait=3s",
                 "ai-threshold=0.20", "ai-threshold-mixed=0.20",

@@ -13,6 +13,7 @@ enum SettingsEntry: Equatable {
     case field(CustomField)
     case widget(Widget)
     case trigger(Trigger)
+    case webhook(Webhook)
 }
 
 /// An ``Editor`` of any subject.
@@ -90,10 +91,11 @@ struct Editor<Subject: Sendable>: SettingsForm {
         let name = String(error.field.split(separator: ".").last?.prefix { $0 != "[" } ?? "")
         guard error.kind != .lastAdmin, let property = properties.first(where: { $0.isNamed(name) })
         else { return form.reject("", form.t.refusal(error)) }
-        let kind = error.kind == .invalidRequest ? .invalid : error.kind
+        let kinds = [error.kind, error.kind == .invalidRequest ? .invalid : nil]
         form.reject(
             property.name,
-            kind.flatMap { property.refusals[$0] } ?? form.t.refusal(error, namesField: false)
+            kinds.compactMap { $0.flatMap { property.refusals[$0] } }.first
+                ?? form.t.refusal(error, namesField: false)
         )
     }
 

@@ -172,6 +172,12 @@ extension SettingsData {
             setting("staff-rate", t("Limit for each teammate or channel"), rate),
             setting("requester-rate", t("Limit for each customer"), rate),
             setting(
+                "private-webhooks",
+                t("Let webhooks reach private networks"),
+                Toggle(on: "on", off: "off"),
+                hint: t("Turn this on for a receiver in your own network or on this server.")
+            ),
+            setting(
                 "key-retention",
                 t("Recognize a repeated request for"),
                 DurationControl(units: [.days, .hours], range: ClusterSettings.keyBounds)

@@ -19,7 +19,8 @@ extension SettingsData {
                 look: "bare"
             )
             return [
-                "\(title(of: token.kind))", Frame.time(token.createdAtMs),
+                "\(title(of: token.kind)) \(SettingsPage.name(token.name))",
+                Frame.time(token.createdAtMs),
                 token.expiresAtMs == 0 ? "\(t("Never"))" : Frame.time(token.expiresAtMs, .short),
                 revoke,
             ]
@@ -68,10 +69,11 @@ extension SettingsData {
         return "\(rows)"
     }
 
+    var lifetimes: [Field.Option] {
+        [("30d", t("After 30 days")), ("365d", t("After a year")), ("", t("Never"))]
+    }
+
     private func tokenForm(_ principal: Principal) -> HTML {
-        let lifetimes: [Field.Option] = [
-            ("30d", t("After 30 days")), ("365d", t("After a year")), ("", t("Never")),
-        ]
         let form = Form(t, FormValues(["lifetime": principal.isProgram ? "" : "30d"]))
         return """
             <details class="fold"><summary>\(Icon.down.html())\(t("New token for the API"))</summary>\

@@ -93,7 +93,8 @@ struct AuditLabels {
                 data.generalEditor,
                 data.emailEditor,
                 data.visitorEditor,
-                data.modelsEditor
+                data.modelsEditor,
+                data.crmEditor
             ),
             "queue": labels(
                 data.editor(of: queue),
@@ -102,6 +103,7 @@ struct AuditLabels {
                 data.automaticEmailEditor(of: queue)
             ) + [({ $0 == "keeps_open" }, t("Keep a case open when its owner replies"), Toggle())],
             "team": labels(data.editor(of: Team())),
+            "webhook": labels(data.editor(of: Webhook())) + plain(["last_skipped": t("Event")]),
             "widget": labels(data.editor(of: Widget())),
             "field": labels(data.editor(of: CustomField.with { $0.kind = .choice })),
             "trigger": [

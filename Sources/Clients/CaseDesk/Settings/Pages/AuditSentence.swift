@@ -66,6 +66,16 @@ struct AuditSentence {
                     ? t.markup("\(who) created a signing key for the widget \(what).")
                     : t.markup("\(who) changed the widget \(what).")
             )
+        case "webhook" where field == "last_skipped":
+            t.markup("\(who) skipped an event of the webhook \(what).")
+        case "webhook":
+            choose(
+                added: t.markup("\(who) added the webhook \(what)."),
+                removed: t.markup("\(who) removed the webhook \(what)."),
+                changed: change.isNewSigningKey
+                    ? t.markup("\(who) replaced the signing secret of the webhook \(what).")
+                    : t.markup("\(who) changed the webhook \(what).")
+            )
         case "mailbox":
             choose(
                 added: t.markup("\(who) connected the mailbox \(what)."),
@@ -181,5 +191,7 @@ struct AuditSentence {
 }
 
 extension DirectoryChange {
-    var isNewSigningKey: Bool { subject == "widget" && fields.map(\.name) == ["key_made_at"] }
+    var isNewSigningKey: Bool {
+        [["key_made_at"], ["secret_renewed_at"]].contains(fields.map(\.name))
+    }
 }

@@ -50,6 +50,8 @@ extension SettingsData {
         case .email: return page(emailEditor)
         case .visitors: return page(visitorEditor)
         case .models: return modelsPage
+        case .crm: return page(crmEditor)
+        case .webhooks: return webhook.map { WebhookPage(data: self, webhook: $0).page }
         case .chat, .form:
             return widget.map { WidgetPage(data: self, widget: $0).page }
                 ?? (name.isEmpty ? newPage : nil)
@@ -85,7 +87,7 @@ extension SettingsData {
                     after: access(of: $0)
                 )
             }
-        case .blocked, .mailboxes, .telephone, .backup, .audit: return nil
+        case .blocked, .mailboxes, .telephone, .tokens, .backup, .audit: return nil
         }
     }
 
@@ -100,6 +102,7 @@ extension SettingsData {
         case .fields: new = editor(of: CustomField?.none)
         case .replies: new = editor(of: SavedReply?.none)
         case .triggers: new = editor(of: Trigger?.none)
+        case .webhooks: new = editor(of: Webhook?.none)
         case .chat, .form: new = editor(of: Widget?.none)
         default: return nil
         }

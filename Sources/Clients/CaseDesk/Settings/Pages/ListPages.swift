@@ -1,9 +1,10 @@
 import CaseClient
+import CaseDirectory
 import CaseLabels
 import Translations
 import WebPages
 
-/// The lists of people, programs, teams, queues, custom fields and saved replies.
+/// The lists of people, programs, teams, queues, custom fields, webhooks and saved replies.
 extension SettingsData {
     /// The most people on one page. The other lists have limits in the directory.
     private static let peopleMax = 200
@@ -18,6 +19,7 @@ extension SettingsData {
         case .queues: t("Add queue")
         case .fields: t("Add custom field")
         case .triggers: t("Add trigger")
+        case .webhooks: t("Add webhook")
         case .chat, .form: t("Add another widget")
         default: t("Add saved reply")
         }
@@ -31,6 +33,7 @@ extension SettingsData {
             case .teams: teamTable.html
             case .queues: queueTable.html
             case .triggers: TriggerList(data: self).html
+            case .webhooks: webhookTable.html
             case .fields: fieldTable.html
             default: replyTable.html
             }
@@ -125,6 +128,24 @@ extension SettingsData {
                 ]
             },
             empty: t("There are no custom fields yet.")
+        )
+    }
+
+    private var webhookTable: Table {
+        table(
+            [t("Name"), t("Status"), t("URL")],
+            webhooks.map { webhook in
+                let (look, state) =
+                    webhook.paused
+                    ? ("soft", t("Paused"))
+                    : webhook.problem.isEmpty ? ("fine", t("On")) : ("late", t("Failing"))
+                return [
+                    link(webhook.name, .webhooks, webhook.name),
+                    #"<span class="\#(look)">\#(state)</span>"#,
+                    SettingsPage.name(WebAddress(webhook.url)?.origin ?? ""),
+                ]
+            },
+            empty: t("There are no webhooks yet.")
         )
     }
 

@@ -72,6 +72,11 @@ struct SettingsPage {
         """
     }
 
+    /// Hides a button whose step can't be undone behind its title, and shows it with a warning.
+    static func confirmed(_ title: String, _ warning: String, _ button: HTML) -> HTML {
+        #"<details class="fold"><summary>\#(Icon.down.html())\#(title)</summary><section><p class="soft">\#(warning)</p>\#(button)</section></details>"#
+    }
+
     /// Marks a name or address, which is the same in every language.
     static func name(_ text: String) -> HTML { #"<span translate="no">\#(text)</span>"# }
 
@@ -87,7 +92,9 @@ struct SettingsPage {
     private var removal: HTML? {
         data.removal.map { change in
             let name = change.displayName.isEmpty ? change.name : change.displayName
-            return Self.success(t("“\(name)” was removed."), data.restoreButton(for: change))
+            // The audit log keeps neither a webhook's URL nor its secret.
+            let restore = change.subject == "webhook" ? nil : data.restoreButton(for: change)
+            return Self.success(t("“\(name)” was removed."), restore)
         }
     }
 

@@ -40,6 +40,8 @@ struct SettingsCalls: Sendable {
             .queues,
             .slas,
             .blocked,
+            .tokens,
+            .webhooks,
             .audit
         ) {
             data.teams = sorted(try await directory.teams(options: options), by: \.title)
@@ -55,7 +57,7 @@ struct SettingsCalls: Sendable {
         if isNeeded(by: .fields, .triggers, .audit) {
             data.fields = try await directory.fields(options: options)
         }
-        if isNeeded(by: .people, .teams, .integrations, .telephone) {
+        if isNeeded(by: .people, .teams, .integrations, .telephone, .tokens) {
             data.tokens = try await directory.tokens(options: options).filter {
                 !$0.revoked && $0.expiresAt.map { $0 > session.now } ?? true
             }
@@ -65,6 +67,12 @@ struct SettingsCalls: Sendable {
         }
         if isNeeded(by: .chat, .form), let widget = data.widget {
             data.sendsEmail = try await client.visitors.describe(widget: widget.name).sendsEmail
+        }
+        if isNeeded(by: .webhooks) {
+            data.webhooks = try await client.webhooks.list(options: options)
+            if let name = data.webhook?.name {
+                data.deliveries = try await client.webhooks.deliveries(of: name, options: options)
+            }
         }
         if isNeeded(by: .general, .people) {
             data.status = try await client.cluster.status(options: options)
@@ -141,6 +149,7 @@ struct SettingsCalls: Sendable {
         case "queue": try await directory.removeQueue(name, options: options)
         case "field": try await directory.removeField(name, options: options)
         case "trigger": try await client.triggers.remove(name, options: options)
+        case "webhook": try await client.webhooks.remove(name, options: options)
         case "widget": try await directory.removeWidget(name, options: options)
         case "principal": try await directory.removePrincipal(name, options: options)
         default: try await directory.put(SavedReply.with { $0.name = name }, options: options)
@@ -160,6 +169,8 @@ struct SettingsCalls: Sendable {
         case .reply(let reply): try await directory.put(reply, if: condition, options: options)
         case .trigger(let trigger):
             try await client.triggers.put(trigger, if: condition, options: options)
+        case .webhook(let webhook):
+            try await client.webhooks.put(webhook, if: condition, options: options)
         case .principal(let person):
             try await directory.put(person, if: condition, options: options)
         case .settings(let settings):
@@ -217,7 +228,7 @@ struct SettingsCalls: Sendable {
                 taken.union(data.fields.map(\.name))
             )
             return (.field(field), field.name)
-        case .reply, .trigger, .settings: return (entry, "")
+        case .reply, .trigger, .webhook, .settings: return (entry, "")
         }
     }
 

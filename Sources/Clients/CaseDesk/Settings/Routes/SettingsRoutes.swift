@@ -23,7 +23,7 @@ extension DeskRoutes {
             return .redirect(to: first?.path ?? Self.home(of: session.me))
         }
         for section in SettingsSection.allCases
-        where ![.blocked, .mailboxes, .telephone, .backup, .audit].contains(section) {
+        where ![.blocked, .mailboxes, .telephone, .tokens, .backup, .audit].contains(section) {
             get(router, section.path, section, show)
             post(router, section.path, section) { try await save($0, $1, $2, on: \.editPage) }
             guard section.subject != nil else { continue }
@@ -46,6 +46,8 @@ extension DeskRoutes {
         addMailboxes(to: router)
         addWidgets(to: router)
         addTelephone(to: router)
+        addTokens(to: router)
+        addWebhooks(to: router)
         addModels(to: router)
         addBackup(to: router)
         addFormerURLs(to: router)
@@ -149,6 +151,9 @@ extension DeskRoutes {
             guard let error else {
                 if editor.isNew, case .widget(let added) = entry {
                     return .redirect(to: data.url(nil, ["name": added.name, "saved": "yes"]))
+                }
+                if case .webhook(let saved) = entry {
+                    return .redirect(to: data.url(nil, ["name": saved.name, "saved": "yes"]))
                 }
                 guard editor.isNew, case .principal(let added) = entry else {
                     return .redirect(to: data.back ?? page.saved)

@@ -129,6 +129,7 @@ extension Customer {
         let contacts = known.requesters.map(\.rawValue)
         addresses = contacts.compactMap { ContactURI.address(in: $0) }
         phones = contacts.filter { $0.hasPrefix("tel:") }.map { String($0.dropFirst(4)) }
+        defer { crmLink = CRMLink(state.settings.crmLink)?.url(of: self) ?? "" }
         guard let profile = known.profile else { return }
         if !profile.details.name.isEmpty { name = profile.details.name }
         (version, company, language) = (

@@ -185,6 +185,8 @@ extension SystemRecord {
                 "peer_address": record.member.peerAddress,
                 "client_address": record.member.clientAddress,
                 "drained": record.isDrained ? "true" : nil,
+                "replaced_by": record.successor?.description,
+                "decommissioned": record.isDecommissioned ? "true" : nil,
             ].compactMapValues { $0 }
         case .backup(let record):
             record.plan.target.values.merging([

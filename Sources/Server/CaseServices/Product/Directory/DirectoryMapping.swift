@@ -163,5 +163,6 @@ extension Token {
         expiresAtMs = token.expiresAt?.rawValue ?? 0
         revoked = token.revokedAt != nil
         kind = token.kind
+        name = token.name
     }
 }

@@ -205,7 +205,8 @@ struct DirectoryService: Sendable {
                 request.signsInOnce && request.lifetime.isEmpty
                     ? Self.signInLifetime : request.lifetime
             ),
-            kind: request.signsInOnce ? .signIn : .access
+            kind: request.signsInOnce ? .signIn : .access,
+            name: request.name
         )
         return SystemChange(command: .issueToken(token)) { [context] receipt in
             IssueTokenResponse.with {

@@ -3,7 +3,7 @@ import Curl
 import Foundation
 import Synchronization
 
-/// Why a model endpoint gave no usable answer. No case holds the server's own words, which may
+/// Why an endpoint gave no usable answer. No case holds the server's own words, which may
 /// repeat the key or a customer's text.
 enum EndpointError: Error, Equatable, CustomStringConvertible {
     case notSet
@@ -44,21 +44,65 @@ enum EndpointError: Error, Equatable, CustomStringConvertible {
     }
 }
 
-/// Posts JSON to model endpoints. Each request has a thread of its own, so that a slow server
+/// Posts JSON to models and webhooks. Each request has a thread of its own, so that a slow server
 /// blocks none of the node's pools. Idle connections stay open, which saves a TLS handshake.
 final class EndpointConnections: Sendable {
     struct Request: Sendable {
         let url: String
-        let key: String
+        /// The bearer token, if any.
+        var key = ""
+        /// Further lines, such as `name: value`.
+        var headers: [String] = []
         let body: [UInt8]
         let timeout: Duration
         let responseBytesMax: Int
+        /// Decides on each IP address, 4 or 16 bytes, before a new connection to it. With it, the
+        /// environment's proxy is not used, because a proxy would look the name up itself.
+        var permits: (@Sendable ([UInt8]) -> Bool)?
     }
+
+    /// `body` is nil if it exceeds the limit.
+    typealias Response = (status: Int, body: [UInt8]?)
 
     /// A libcurl handle. Unchecked, because it is either in `idle` or with one thread.
     private final class Handle: @unchecked Sendable {
         let pointer = Curl.handle("", secondsMax: 0)
+        private var permits: (([UInt8]) -> Bool)?
         deinit { curl_easy_cleanup(pointer) }
+
+        func restrict(to permits: (([UInt8]) -> Bool)?) {
+            guard let permits else { return }
+            self.permits = permits
+            let open: curl_opensocket_callback = { context, _, target in
+                guard let context, let target,
+                    let offset = MemoryLayout<curl_sockaddr>.offset(of: \.addr)
+                else { return -1 }
+                // These are the places of the address in `sockaddr_in` and `sockaddr_in6`.
+                let place = target.pointee.family == AF_INET ? 4..<8 : 8..<24
+                let bytes = UnsafeRawBufferPointer(
+                    start: UnsafeRawPointer(target) + offset,
+                    count: place.upperBound
+                )
+                let handle = Unmanaged<Handle>.fromOpaque(context).takeUnretainedValue()
+                guard handle.permits?(Array(bytes[place])) == true else { return -1 }
+                return socket(
+                    target.pointee.family,
+                    target.pointee.socktype,
+                    target.pointee.protocol
+                )
+            }
+            ccurl_set_text(pointer, CURLOPT_PROXY, "")
+            ccurl_set_pointer(
+                pointer,
+                CURLOPT_OPENSOCKETFUNCTION,
+                unsafeBitCast(open, to: UnsafeMutableRawPointer.self)
+            )
+            ccurl_set_pointer(
+                pointer,
+                CURLOPT_OPENSOCKETDATA,
+                Unmanaged.passUnretained(self).toOpaque()
+            )
+        }
     }
 
     private final class Abandonment: Sendable {
@@ -72,13 +116,21 @@ final class EndpointConnections: Sendable {
 
     /// Returns the body of a successful response. Returns at once if the task is cancelled.
     func post(_ request: Request) async throws(EndpointError) -> [UInt8] {
+        let response = try await send(request)
+        guard let body = response.body else { throw .nonsense("is too large") }
+        guard response.status == 200 else { throw .status(response.status) }
+        return body
+    }
+
+    /// Returns the response, whatever its status.
+    func send(_ request: Request) async throws(EndpointError) -> Response {
         let handle: Handle? = state.withLock {
             guard $0.running < requestsMax else { return nil }
             $0.running += 1
             return $0.idle.popLast() ?? Handle()
         }
         guard let handle else { throw .busy }
-        let (results, sink) = AsyncStream<Result<[UInt8], EndpointError>>.makeStream()
+        let (results, sink) = AsyncStream<Result<Response, EndpointError>>.makeStream()
         let abandonment = Abandonment()
         Thread.detachNewThread { [self] in
             let result = Self.perform(request, with: handle, abandonment)
@@ -104,7 +156,7 @@ final class EndpointConnections: Sendable {
         _ request: Request,
         with handle: Handle,
         _ abandonment: Abandonment
-    ) -> Result<[UInt8], EndpointError> {
+    ) -> Result<Response, EndpointError> {
         let curl = handle.pointer
         ccurl_set_text(curl, CURLOPT_URL, request.url)
         ccurl_set_number(curl, CURLOPT_TIMEOUT_MS, Int(request.timeout / .milliseconds(1)))
@@ -126,7 +178,8 @@ final class EndpointConnections: Sendable {
             withExtendedLifetime(abandonment) { _ = ccurl_set_number(curl, CURLOPT_NOPROGRESS, 1) }
         }
 
-        var headers = ["content-type: application/json", "expect:"]
+        handle.restrict(to: request.permits)
+        var headers = ["content-type: application/json", "expect:"] + request.headers
         if !request.key.isEmpty { headers.append("authorization: Bearer \(request.key)") }
         // libcurl follows no redirect, so the key reaches no other server.
         let reply = Curl.request(
@@ -136,10 +189,9 @@ final class EndpointConnections: Sendable {
             bytesMax: request.responseBytesMax
         )
         switch reply.code {
-        case CURLE_OK where reply.status == 200: return .success(reply.body)
-        case CURLE_OK: return .failure(.status(reply.status))
+        case CURLE_OK: return .success((reply.status, reply.body))
         case CURLE_OPERATION_TIMEDOUT: return .failure(.slow(request.timeout))
-        case CURLE_WRITE_ERROR: return .failure(.nonsense("is too large"))
+        case CURLE_WRITE_ERROR: return .success((reply.status, nil))
         default: return .failure(.unreachable(Curl.reason(reply.code)))
         }
     }

@@ -1,0 +1,156 @@
+import ArgumentParser
+import CaseClient
+
+/// Commands that manage webhooks.
+struct WebhookCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "webhook",
+        abstract: "Webhooks: send the changes of cases to a CRM or a chat room.",
+        discussion: """
+            A case's events arrive in their order. One that fails is tried until it arrives or is \
+            skipped. Needs an admin's token.
+
+            EXAMPLES
+              casectl webhook add crm --url https://crm.example.com/events
+              casectl webhook secret crm
+              casectl webhook test crm
+              casectl webhook deliveries crm
+            """,
+        subcommands: WebhookOptions.commands + [Secret.self, Test.self, Deliveries.self, Skip.self]
+    )
+
+    struct Secret: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "secret",
+            abstract: "Show the secret with which the receiver verifies signatures."
+        )
+
+        @Argument(help: "The webhook's name.") var name: String
+        @Flag(help: "Replace the secret first. The old one stops working at once.") var renew =
+            false
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let secret = try await session.client.webhooks.secret(of: name, renew: renew)
+            try session.show(["name": name, "secret": secret], secret + "\n")
+        }
+    }
+
+    struct Test: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "test",
+            abstract: "Send a test. If it arrives, failing events are tried at once."
+        )
+
+        @Argument(help: "The webhook's name.") var name: String
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let delivery = try await session.client.webhooks.test(name)
+            guard delivery.problem.isEmpty else {
+                throw Failure(.refused, "the test failed: \(delivery.problem)")
+            }
+            try session.show(delivery.json, "the test arrived: HTTP \(delivery.status)\n")
+        }
+    }
+
+    struct Deliveries: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "deliveries",
+            abstract: "Show the failing events and the latest deliveries."
+        )
+
+        @Argument(help: "The webhook's name.") var name: String
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let found = try await session.client.webhooks.deliveries(of: name)
+            var text = "changes that wait: \(found.waiting)\n"
+            for (title, list) in [("FAILING", found.failing), ("LATEST", found.latest)]
+            where !list.isEmpty {
+                text += "\n\(title)\n"
+                for item in list {
+                    let result = item.problem.isEmpty ? "HTTP \(item.status)" : item.problem
+                    let words = [
+                        Times.text(item.at), item.eventID, item.type, item.caseID,
+                        "attempt \(item.attempt)", result,
+                    ]
+                    text += words.filter { !$0.isEmpty }.joined(separator: "  ") + "\n"
+                }
+            }
+            try session.show(found.json, text)
+        }
+    }
+
+    struct Skip: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "skip",
+            abstract: "Give up on a failing event, so that those behind it are sent."
+        )
+
+        @Argument(help: "The webhook's name.") var name: String
+        @Argument(help: "The event's id, from \"webhook deliveries\".") var event: String
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            try await session.client.webhooks.skip(event, of: name)
+            try session.show(["name": name, "skipped": event], "\(event) is skipped\n")
+        }
+    }
+}
+
+private struct WebhookOptions: EntryOptions {
+    static let noun = "a webhook"
+    static let removal = "Remove a webhook. Events that wait are never sent."
+
+    @Option(help: "The receiver, as https://crm.example.com/events.")
+    var url: String?
+
+    @Option(help: "Send only the cases that this account may see, and not its own changes.")
+    var account: String?
+
+    @Option(
+        help:
+            "\(WebhookEventType.allCases.map(\.rawValue).joined(separator: ", ")). Repeatable. Default: all."
+    )
+    var event: [String] = []
+
+    @Flag(inversion: .prefixedNo, help: "Send only one line of text, for a chat room.")
+    var textOnly: Bool?
+
+    @Flag(inversion: .prefixedNo, help: "Send nothing for now. Events wait.")
+    var paused: Bool?
+
+    func apply(to entry: inout Webhook) {
+        if let url { entry.url = url }
+        if let account { entry.principal = account }
+        if !event.isEmpty { entry.events = event.given }
+        if let textOnly { entry.textOnly = textOnly }
+        if let paused { entry.paused = paused }
+    }
+
+    static func new(_ name: String) -> Webhook { .with { $0.name = name } }
+
+    static func find(_ name: String, _ client: CaseClient) async throws -> Webhook? {
+        try await client.webhooks.list().first { $0.name == name }
+    }
+
+    static func list(_ session: Session) async throws {
+        try session.show(
+            try await session.client.webhooks.list(),
+            columns: ["name", "url", "account", "events", "paused", "problem"]
+        )
+    }
+
+    static func put(
+        _ entry: Webhook,
+        if condition: DirectoryCondition,
+        _ session: Session
+    ) async throws -> UInt64 {
+        try await session.client.webhooks.put(entry, if: condition, options: session.call)
+    }
+
+    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
+        try await session.client.webhooks.remove(name, options: session.call)
+    }
+}

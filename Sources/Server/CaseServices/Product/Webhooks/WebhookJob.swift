@@ -1,0 +1,172 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseRuntime
+import Primitives
+import ShardRuntime
+import Synchronization
+
+/// Sends the webhooks' events while this node is the coordinator.
+///
+/// A position is saved only after its event has arrived, so a new coordinator repeats about a second
+/// of events and loses none.
+actor WebhookJob: ShardListener {
+    private static let tick = Duration.milliseconds(500)
+    private static let saveInterval = Duration.seconds(1)
+    /// All shards are read this often, because a replica that lags or moves reports no changes.
+    private static let rereadInterval = Duration.seconds(10)
+
+    /// One webhook in one term as coordinator. Steps of an earlier term end in their own run.
+    private final class Run {
+        var schedule: WebhookSchedule
+        var client: WebhookClient
+        var webhook: WebhookRecord
+
+        init(_ webhook: WebhookRecord, _ client: WebhookClient) {
+            (schedule, self.client, self.webhook) = (
+                WebhookSchedule(webhook.progress), client, webhook
+            )
+        }
+    }
+
+    private let accounts: MailAccounts
+    private let log: RateLimitedLogger
+    private let elsewhere: RemoteFeeds
+    private let isSending = Atomic(false)
+    private let changedShards = Mutex<Set<Int>>([])
+    private let alarms = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
+    private var runs: [TextKey: Run] = [:]
+    private var steps: [UInt64: Task<Void, Never>] = [:]
+    private var stepCount: UInt64 = 0
+    private var rereadAt = ContinuousClock.now
+
+    private nonisolated var context: ServiceContext { accounts.context }
+
+    init(accounts: MailAccounts, log: RateLimitedLogger) {
+        (self.accounts, self.log) = (accounts, log)
+        elsewhere = RemoteFeeds(context: accounts.context)
+    }
+
+    nonisolated var isWatching: Bool { isSending.load(ordering: .relaxed) }
+
+    nonisolated func shardChanged(_ shard: ShardID) {
+        guard isWatching else { return }
+        changedShards.withLock { _ = $0.insert(Int(shard.rawValue)) }
+        alarms.continuation.yield()
+    }
+
+    /// Runs until its task is cancelled.
+    func run() async {
+        await withDiscardingTaskGroup { group in
+            group.addTask { [alarms] in while await pause(Self.tick) { alarms.continuation.yield() }
+            }
+            group.addTask { while await pause(Self.saveInterval) { await self.save() } }
+            for await _ in alarms.stream { beginSteps() }
+        }
+        isSending.store(false, ordering: .relaxed)
+        for step in steps.values { step.cancel() }
+        for step in steps.values { await step.value }
+    }
+
+    private func beginSteps() {
+        let state = context.system.machine.state
+        let webhooks = (context.system.isLeader && !state.isClosed ? state.webhooks : [])
+            .filter { $0.progress.incarnation == state.cluster?.incarnation }
+        runs = Dictionary(
+            uniqueKeysWithValues: webhooks.map {
+                (TextKey($0.name), runs[TextKey($0.name)] ?? Run($0, WebhookClient(accounts)))
+            }
+        )
+        isSending.store(!runs.isEmpty, ordering: .relaxed)
+        guard !runs.isEmpty else { return }
+        elsewhere.poll(while: { self.isWatching }, changed: { self.shardChanged($0) })
+        var changed = changedShards.withLock { exchange(&$0, with: []) }
+        if rereadAt <= .now {
+            (changed, rereadAt) = (Set(context.shards.indices), .now + Self.rereadInterval)
+        }
+        for webhook in webhooks {
+            guard let run = runs[TextKey(webhook.name)] else { continue }
+            update(run, to: webhook, state)
+            run.schedule.changed(changed)
+            guard !webhook.isPaused, let reader = state.reader(of: webhook) else { continue }
+            for step in run.schedule.begin(saved: webhook.progress, now: .now) {
+                stepCount += 1
+                steps[stepCount] = Task { [number = stepCount] in
+                    let outcome = await perform(step, of: webhook, as: reader, run.client)
+                    run.schedule.end(step, outcome, now: .now)
+                    steps[number] = nil
+                    alarms.continuation.yield()
+                }
+            }
+        }
+    }
+
+    /// Ends the pauses after anything that may have repaired the webhook.
+    private func update(_ run: Run, to webhook: WebhookRecord, _ state: SystemState) {
+        if run.client.allowsPrivate != state.settings.allowsPrivateWebhooks {
+            run.client = WebhookClient(accounts)
+            run.schedule.retryAtOnce()
+        }
+        let test = webhook.progress.latest.first { $0.caseID.isEmpty && $0.problem.isEmpty }
+        let isTested = test.map { !run.webhook.progress.latest.contains($0) } ?? false
+        run.webhook.progress = webhook.progress
+        if isTested || run.webhook != webhook { run.schedule.retryAtOnce() }
+        run.webhook = webhook
+    }
+
+    private nonisolated func perform(
+        _ step: WebhookSchedule.Step,
+        of webhook: WebhookRecord,
+        as reader: Actor,
+        _ client: WebhookClient
+    ) async -> WebhookSchedule.Outcome {
+        let found: ReadWebhookEvent.Answer
+        do {
+            let query = ReadWebhookEvent(caller: reader, after: step.after, events: webhook.events)
+            found = try await context.query(query, of: context.shards[step.shard])
+        } catch {
+            log.notice("failed to read a webhook's next event", metadata: ["reason": "\(error)"])
+            return .unreadable
+        }
+        var delivery: WebhookDelivery?
+        if var event = found.event {
+            event.id = webhook.progress.eventID(shard: step.shard, position: found.position)
+            event.finish(context.system.machine.state)
+            let attempts = step.failure.map { $0.eventID == event.id ? $0.attempt : 0 } ?? 0
+            delivery = await client.send(event, to: webhook, attempt: attempts + 1)
+        }
+        return .read(position: found.position, hasMore: found.hasMore, delivery: delivery)
+    }
+
+    private func save() async {
+        let state = context.system.machine.state
+        do {
+            for webhook in state.webhooks where context.system.isLeader && !context.isReadOnly {
+                // After a restore, a position may lie beyond the end of its feed.
+                let progress =
+                    webhook.progress.incarnation == state.cluster?.incarnation
+                    ? runs[TextKey(webhook.name)]?.schedule.report(saved: webhook.progress)
+                    : try await context.endsOfFeeds()
+                if let progress {
+                    try await context.proposeSystem(.advanceWebhook(webhook.name, progress))
+                }
+            }
+            // Every node gets the keys now, because the node that made them may be the next to fail.
+            if state.webhooks.contains(where: { context.secretKeys.open($0.secret) == nil }) {
+                try await accounts.fetchKeys()
+            }
+        } catch {
+            log.notice("failed to save a webhook's progress", metadata: ["reason": "\(error)"])
+        }
+    }
+}
+
+extension ServiceContext {
+    /// The progress of a webhook that has nothing to send.
+    func endsOfFeeds() async throws -> WebhookProgress {
+        WebhookProgress(
+            incarnation: system.machine.state.cluster?.incarnation ?? 0,
+            positions: try await queryAll(ReadFeedBounds()).map(\.last)
+        )
+    }
+}

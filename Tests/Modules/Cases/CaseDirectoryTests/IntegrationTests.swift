@@ -1,0 +1,69 @@
+import CaseAPI
+import CaseModel
+import DirectorySupport
+import Primitives
+import Testing
+
+@testable import CaseDirectory
+
+@Suite struct IntegrationTests {
+    private var cluster = TestCluster.founded(shards: 2)
+    private var positions: [UInt64]? { cluster.state.webhook("crm")?.progress.positions }
+
+    init() {
+        var webhook = WebhookRecord(
+            name: "crm",
+            url: "https://crm.example",
+            principal: "eva",
+            secret: [7]
+        )
+        webhook.progress = .init(incarnation: 1, positions: [5, 5])
+        cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5))
+        cluster.must(.putPrincipal(.agent("eva")), .putWebhook(webhook))
+    }
+
+    @Test mutating func positionsFallOnlyAfterARestore() throws {
+        cluster.must(.advanceWebhook("crm", .init(incarnation: 1, positions: [9, 2])))
+        cluster.must(.putWebhook(WebhookRecord(name: "crm", url: "https://new.example")))
+        #expect(positions == [9, 5] && cluster.state.webhook("crm")?.secret == [7])
+        cluster.must(
+            .beginIncarnation(2),
+            .advanceWebhook("crm", .init(incarnation: 2, positions: [7, 8]))
+        )
+        #expect(positions == [7, 5])
+        #expect(try cluster.reloaded() == cluster.state)
+    }
+
+    @Test mutating func aLateReportDoesNotUndoASkip() {
+        let failure = WebhookDelivery(eventID: "evt_1_1_6", attempt: 4, problem: "no")
+        let report = SystemCommand.advanceWebhook(
+            "crm",
+            .init(incarnation: 1, positions: [5, 5], failing: [failure])
+        )
+        cluster.must(report)
+        #expect(cluster.state.webhookProblems.map(\.subject) == ["crm"])
+        cluster.apply(.skipEvent("evt_1_0_6", webhook: "crm"))
+        cluster.must(.skipEvent("evt_1_1_6", webhook: "crm"), report)
+        #expect(positions == [5, 6] && cluster.state.webhookProblems.isEmpty)
+    }
+
+    @Test mutating func theRemovalOfAWebhooksAccountIsAProblem() {
+        cluster.must(.removePrincipal(PrincipalID("eva")))
+        #expect(cluster.state.webhookProblems.count == 1)
+    }
+
+    @Test func aCustomerCannotRedirectTheCRMLink() {
+        for template in [
+            "javascript:{name}", "https://{company}.example/", "https://a.example{name}",
+            "https://a.example/{age}", "https://a.example/{", "https://{name}@a.example/",
+        ] {
+            #expect(CRMLink(template) == nil, "\(template)")
+        }
+        let link = CRMLink("https://a.example/{name}?x")
+        #expect(
+            link?.url(of: .with { $0.name = "../Å&{name}" })
+                == "https://a.example/..%2F%C3%85%26%7Bname%7D?x"
+        )
+        #expect(link?.url(of: .with { $0.name = ".." }) == nil && link?.url(of: Customer()) == nil)
+    }
+}
