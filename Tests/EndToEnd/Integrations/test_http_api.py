@@ -14,7 +14,7 @@ import urllib.request
 
 import pytest
 
-from cluster import DESK, ROOT, SEED
+from cluster import DESK, NODES, ROOT, SEED, contents
 from crm import Api
 
 NEW = {"requester": {"name": "Åsa"}, "message": "No signal 📵"}
@@ -107,6 +107,18 @@ def test_strangers_have_limits_on_unread_responses_and_unpacked_bytes(cluster, a
     bomb = gzip.compress(b"[" * 1_000_000)
     assert 429 in (Api(cluster, None).send("Visitors/Begin", bomb, content_encoding="gzip")[0] for _ in range(600))
     assert content in api("Cases/GetFile", **read).values()
+
+
+@pytest.mark.short
+def test_a_forbidden_change_reaches_no_log_through_any_node(cluster):
+    cluster.start(NODES, "--shards", "1", "--initial-members", cluster.members())
+    cluster.ctl("admin", "requester", "add", "ann")
+    cluster.issue("ann")
+    for node in NODES:
+        assert Api(cluster, "ann", node).send("Directory/PutTeam", {"team": {"name": "forbidden-team"}})[0] == 403
+    Api(cluster, "admin")("Directory/PutTeam", team={"name": "permitted-team"})
+    stored = b"".join(contents(path) for path in cluster.work.glob("data-*/**/*") if path.is_file())
+    assert (b"permitted-team" in stored, b"forbidden-team" in stored) == (True, False)
 
 
 @pytest.mark.release

@@ -42,13 +42,6 @@ extension ServiceContext {
         condition: SystemCondition? = nil,
         reply: @escaping @Sendable (Result<SystemReceipt, WireError>) -> Void
     ) {
-        // Only the leader checks the command before proposing, because its directory is the most
-        // recent.
-        if system.isLeader,
-            let refusal = system.machine.state.refusal(of: command, by: actor?.id)
-        {
-            return reply(.failure(WireError(refusal)))
-        }
         let stamped = StampedSystemCommand(
             at: .zero,
             by: actor?.id,
@@ -57,8 +50,30 @@ extension ServiceContext {
             condition: condition,
             command: command
         )
+        // Without this check, any customer could fill the log, the backup and the table of
+        // idempotency keys with commands that are refused.
+        guard let refusal = system.machine.state.refusal(of: command, by: stamped.by) else {
+            return propose(permitted: stamped, reply: reply)
+        }
+        guard !system.isLeader else { return reply(.failure(WireError(refusal))) }
+        // A follower may not know yet of a right that has just been given.
+        system.read { [self] failure in
+            if let failure { return reply(.failure(wireError(failure))) }
+            if let refusal = system.machine.state.refusal(of: command, by: stamped.by) {
+                return reply(.failure(WireError(refusal)))
+            }
+            propose(permitted: stamped, reply: reply)
+        }
+    }
+
+    private func propose(
+        permitted stamped: StampedSystemCommand,
+        reply: @escaping @Sendable (Result<SystemReceipt, WireError>) -> Void
+    ) {
         if let error = versionError(of: stamped) { return reply(.failure(error)) }
-        if isReadOnly, actor != nil, !command.isAboutAccess { return reply(.failure(.readOnly)) }
+        if isReadOnly, stamped.by != nil, !stamped.command.isAboutAccess {
+            return reply(.failure(.readOnly))
+        }
         system.propose(stamped) { [self] outcome in
             switch outcome {
             case .success(.accepted(let receipt)): reply(.success(receipt))
