@@ -86,14 +86,14 @@ import Testing
     @Test func anUpdateCarriesWhatIsSetAndNothingElse() throws {
         let wire = UpdateAction.with {
             $0.requesterName = ""
-            $0.requesterAddress = "a"
+            $0.requesterAddress = "a@example.com"
             $0.requesterPhone = "+46"
             $0.priority = .urgent
             $0.fields = [NamedValue("n", "")]
         }
         let expected = FieldUpdate(
             requesterName: "",
-            requesterAddress: "a",
+            requesterAddress: "a@example.com",
             requesterPhone: "+46",
             priority: .urgent,
             fields: [NamedValue("n", "")]
@@ -154,6 +154,7 @@ import Testing
             (.update(.with { $0.title = long }), "update.title"),
             (.update(.with { $0.requesterName = name }), "update.requester_name"),
             (.update(.with { $0.requesterAddress = name }), "update.requester_address"),
+            (.update(.with { $0.requesterAddress = "ann at home" }), "update.requester_address"),
             (.update(.with { $0.requesterPhone = name }), "update.requester_phone"),
             (.update(.with { $0.fields = [pair] }), "update.fields[0].name"),
             (.update(.with { $0.fields = Array(repeating: pair, count: 65) }), "update.fields"),
@@ -311,6 +312,7 @@ import Testing
         #expect(field { $0.queue = "none" } == "queue")
         #expect(field { $0.requester?.name = name } == "requester.name")
         #expect(field { $0.requester?.address = name } == "requester.address")
+        #expect(field { $0.requester?.address = "ann at home" } == "requester.address")
         #expect(field { $0.requester?.phone = name } == "requester.phone")
         #expect(field { $0.requester?.principal = PrincipalID(name) } == "requester.principal")
         #expect(field { $0.tags = Array(repeating: "t", count: 65) } == "tags")

@@ -76,7 +76,7 @@ extension CreateRequest {
     ) throws(RequestError) -> Requester {
         let (limit, requester) = (CaseLimits.nameBytesMax, requester ?? Requester())
         let name = try Check.length(requester.name, "requester.name", bytesMax: limit)
-        let address = try Check.length(requester.address, "requester.address", bytesMax: limit)
+        let address = try requester.address.emailAddress("requester.address")
         let phone = try requester.phone.number("requester.phone", directory)
         if actor.role == .requester {
             let known = directory.details(of: actor.id)
@@ -239,12 +239,11 @@ extension UpdateAction {
         for (text, field, limit) in [
             (title, "title", CaseLimits.titleBytesMax),
             (requesterName, "requester_name", CaseLimits.nameBytesMax),
-            (requesterAddress, "requester_address", CaseLimits.nameBytesMax),
         ] { _ = try Check.length(text ?? "", "update.\(field)", bytesMax: limit) }
         let update = FieldUpdate(
             title: title,
             requesterName: requesterName,
-            requesterAddress: requesterAddress,
+            requesterAddress: try requesterAddress?.emailAddress("update.requester_address"),
             requesterPhone: try requesterPhone?.number("update.requester_phone", directory),
             priority: priority,
             fields: try fields.checked("update.fields", against: directory)
@@ -254,6 +253,15 @@ extension UpdateAction {
 }
 
 extension String {
+    /// Returns the text if it is empty or an email address. A mistyped one would get no replies.
+    fileprivate func emailAddress(_ field: String) throws(RequestError) -> String {
+        let text = try Check.length(self, field, bytesMax: CaseLimits.nameBytesMax)
+        guard text.isEmpty || ContactURI.mail(text) != nil else {
+            throw RequestError(field, "is not an email address")
+        }
+        return text
+    }
+
     /// Normalizes a phone number to E.164. Text that is not a valid number is kept as typed, for
     /// display.
     func number(
