@@ -300,6 +300,9 @@ extension RestoreReport {
             mailboxesToSignIn.isEmpty
                 ? nil
                 : "Sign in again to \(mailboxesToSignIn.joined(separator: ", ")): the key of the old sign-in (secret.keys) is not here.",
+            pausedWebhooks.isEmpty
+                ? nil
+                : "Check the webhooks \(pausedWebhooks.joined(separator: ", ")): they are paused, because they were removed or changed later.",
             "Make sure that the former cluster is stopped, then run: casectl cluster open",
             "Start a backup in a new folder: casectl backup create TARGET",
             replacedData

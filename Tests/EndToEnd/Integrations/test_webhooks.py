@@ -106,20 +106,29 @@ def test_private_and_link_local_addresses_are_refused(cluster, sam):
 
 
 @pytest.mark.long
-def test_a_restored_cluster_sends_nothing_until_it_is_opened(cluster, sam):
+def test_a_restored_cluster_sends_nothing_until_it_is_opened_and_pauses_a_removed_webhook(cluster, sam):
+    def now():
+        return datetime.datetime.now(datetime.UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
     receiver = Receiver(cluster, "crm")
     receiver.answer = lambda _: 503
     case = sam.create()
+    cluster.ctl("admin", "webhook", "add", "former", "--url", receiver.url + "-former", "--event", "case.rated")
     cluster.ctl("admin", "backup", "create", "backup")
+    cut = now()
+    cluster.ctl("admin", "webhook", "remove", "former")
+    removed = now()
+    until("the backup has the removal", lambda: cluster.ctl("admin", "backup", "status")[0]["restorable_until"] > removed)
     cluster.stop(1)
     (cluster.work / "data-1/rescue.json").rename(cluster.work / "rescue.json")
     receiver.answer = lambda _: 200
-    cluster.offline(1, "restore", "--rescue-file", "rescue.json", "--replace")
+    assert cluster.offline(1, "restore", "--rescue-file", "rescue.json", "--replace", "--at", cut)["paused_webhooks"] == ["former"]
     cluster.start([1])
     until("a new admin token", (cluster.work / "data-1/admin.token").exists)
     cluster.refuses("until it is opened", "admin", "webhook", "test", "crm")
     until("the coordinator takes the webhook over", lambda: not cluster.ctl("admin", "webhook", "deliveries", "crm")[0]["failing"])
     assert not receiver.events
+    assert [webhook["name"] for webhook in Api(cluster, "admin")("Webhooks/List")["webhooks"] if webhook.get("paused")] == ["former"]
     cluster.ctl("admin", "cluster", "open")
     assert receiver.through("case.created", case)[0]["id"] == "evt_2_0_1"
 

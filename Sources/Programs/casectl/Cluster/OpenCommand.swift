@@ -74,6 +74,7 @@ struct OpenCommand: AsyncParsableCommand {
                   2. Timers run. Overdue closings, reminders and erasures, which wait one more day: \(held.heldTimers).
                   3. Emails written since the restore, which leave: \(held.newMails).
                      Emails that were waiting before, and may have arrived: \(held.waitingMails).\(held.waitingMails > 0 ? "\n     \(waiting)" : "")
+                  4. Webhooks that are not paused send their events: see casectl webhook list.
 
                 """,
                 keepLines: true

@@ -99,6 +99,23 @@ struct LaterChanges {
             ended.map { .revokeToken($0.id) }
         )
     }
+
+    /// Returns the webhooks, paused, that were removed, paused or given another receiver later. Either
+    /// version may be the one that must get no more cases, so an admin decides.
+    func webhooksToPause(in restored: SystemState) -> [WebhookRecord] {
+        restored.webhooks.compactMap { webhook in
+            let later = isDirectoryLost ? nil : (directory ?? restored).webhook(webhook.name)
+            guard !webhook.isPaused else { return nil }
+            if let later, !later.isPaused, later.url == webhook.url, later.secret == webhook.secret,
+                later.principal == webhook.principal
+            {
+                return nil
+            }
+            var paused = webhook
+            paused.isPaused = true
+            return paused
+        }
+    }
 }
 
 extension StoreConfiguration {

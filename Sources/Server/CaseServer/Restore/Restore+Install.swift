@@ -74,7 +74,8 @@ extension Restore {
             keepsTokens: outcome.keepsTokens
         )
         let (removals, revocations) = outcome.later.commands(for: system.state)
-        let repeated = removals + revocations
+        let paused = outcome.later.webhooksToPause(in: system.state)
+        let repeated = removals + revocations + paused.map { SystemCommand.putWebhook($0) }
         let ends =
             "\(system.applied.index) \(shards.map(\.state.appliedIndex)) \(shards.flatMap(\.erased)) \(repeated.map(\.encodedBytes))"
         let id = try clusterID(of: inputs.encodedBytes + ends.utf8, isAlone: members.count == 1)
@@ -134,6 +135,7 @@ extension Restore {
             },
             erasedAgain: shards.flatMap(\.erased).count,
             removedAgain: removals.count,
+            pausedWebhooks: paused.map(\.name),
             damage: outcome.damage,
             lostAttachments: shards.flatMap(\.lacking).map(\.description),
             mailboxesToSignIn: system.state.mailboxes.filter { keys.open($0.secret) == nil }.map(

@@ -297,6 +297,8 @@ package struct RestoreReport: Encodable {
     package let erasedAgain: Int
     /// The number of customers whom the restore removed again.
     package let removedAgain: Int
+    /// The webhooks that the restore has paused, because they were removed or changed later.
+    package let pausedWebhooks: [String]
     /// The damaged or missing objects that the restore has worked around.
     package let damage: [String]
     /// The cases that have lost an attachment.
