@@ -1,4 +1,5 @@
 """Nodes with the same options found a cluster, grow and shrink it, and keep strangers out. The runbooks' tests lose disks."""
+import json
 import os
 import shutil
 import signal
@@ -88,6 +89,9 @@ def test_the_rescue_file_gives_three_nodes_again(peers):
     peers.refuses("lacks the present backup location, backup key", "admin", "backup", "verify", "--rescue-file", "rescue.json")
     shutil.copy(peers.work / "data-2/rescue.json", peers.work)
     peers.ctl("admin", "backup", "verify", "--rescue-file", "rescue.json")
+    (peers.work / "weak.json").write_text(json.dumps(json.loads(contents(peers.work / "rescue.json")) | {"cluster_secret": ""}))
+    peers.launch(4, "--cluster-secret-file", "weak.json")
+    peers.says(4, "needs 32 random bytes")
     authority = contents(peers.work / "data-1/tls/ca.pem")
     for node in NODES:
         peers.stop(node, signal.SIGKILL)

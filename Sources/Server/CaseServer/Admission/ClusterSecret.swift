@@ -12,6 +12,10 @@ import RPC
 /// learning it later decrypts no recorded admission.
 struct ClusterSecret: Sendable {
     private static let bytesMin = 32
+    private static let distinctBytesMin = 8
+    private static let tooWeak = BackupError(
+        "needs \(bytesMin) random bytes, as from: openssl rand -hex 32"
+    )
     private static let serverName = "admission.casecluster"
 
     let bytes: [UInt8]
@@ -28,12 +32,12 @@ struct ClusterSecret: Sendable {
                         "this rescue file has no cluster secret, because its node ran without --peers: make one with openssl rand -hex 32"
                     )
                 }
+                guard Set(secret).count >= distinctBytesMin else { throw tooWeak }
                 return Array(secret)
             }
-            guard bytes.count >= bytesMin, Set(bytes).count >= bytesMin / 4 else {
-                throw BackupError("needs \(bytesMin) random bytes, as from: openssl rand -hex 32")
-            }
+            guard bytes.count >= bytesMin else { throw tooWeak }
             while let last = bytes.last, "\r\n".utf8.contains(last) { bytes.removeLast() }
+            guard Set(bytes).count >= distinctBytesMin else { throw tooWeak }
             return bytes
         } catch {
             throw ConfigurationError(option: "cluster-secret-file", reason: "\(path): \(error)")
