@@ -304,7 +304,7 @@ extension RestoreReport {
                 ? nil
                 : "Check the webhooks \(pausedWebhooks.joined(separator: ", ")): they are paused, because they were removed or changed later.",
             "Make sure that the former cluster is stopped, then run: casectl cluster open",
-            "Start a backup in a new folder: casectl backup create TARGET",
+            "Start a backup in a new folder with casectl backup create TARGET, and then keep a copy of the new rescue.json.",
             replacedData
                 ? "Delete the former data when you no longer need it: it is in the data directory's newest folder replaced-*."
                 : nil,

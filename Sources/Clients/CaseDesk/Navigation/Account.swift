@@ -61,7 +61,10 @@ struct Account: Component {
                 : t(
                     "The system was restored. Replies are saved, but no email comes or leaves until an admin has opened it."
                 )
-            return #"<p id="gone" role="status">\#(text)</p>"#
+            let command: HTML? =
+                me.isAdmin && me.restoreStage == .closed
+                ? #" <code translate="no">casectl cluster open</code>"# : nil
+            return #"<p id="gone" role="status">\#(text)\#(command)</p>"#
         }
         guard session.ownsCases else { return .nothing }
         let (why, answer): (String, String)

@@ -42,7 +42,7 @@ struct OpenCommand: AsyncParsableCommand {
                 try await session.client.backups.status().target == nil
             {
                 Terminal.note(
-                    "This cluster has no backup yet. Start one in a new folder: casectl backup create TARGET"
+                    "This cluster has no backup yet. Start one in a new folder with casectl backup create TARGET, and then keep a copy of the new rescue.json"
                 )
             }
             let unread = now.mailboxes.map {

@@ -68,7 +68,7 @@ struct BackupPage {
             \(form.field("region", t("Region"), attributes: off))</section></details>\
             \(Self.retention.html(form.field("keep", t("Keep backups for"))))\
             \(form.field("encryption-key", t("Encryption key"), hint: t("The backup can't be restored without it. Leave it empty for no encryption."), attributes: off))\
-            \(form.field("kept", t("I have stored the key somewhere else"), .checkbox))
+            \(form.field("kept", t("I have stored the key somewhere else"), .checkbox))\(rescueAdvice)
             """
         let markup = form.html(
             action: data.url(),
@@ -80,6 +80,10 @@ struct BackupPage {
         return """
             <p class="callout">\(t("There is no backup. Without one, a mistake or the loss of your machines can't be undone."))</p>\(markup)
             """
+    }
+
+    private var rescueAdvice: HTML {
+        "<p><b>\(t("Once the backup has started, copy the file \("rescue.json") from a node's data directory to a safe place. It has all that a restore needs."))</b></p>"
     }
 
     private func extent(at location: String) -> HTML {
@@ -96,9 +100,7 @@ struct BackupPage {
                 #"<p class="soon">\#(t("Anyone who can read this location can read all cases. To encrypt the backup, move it to a new folder."))</p>"#
             )
         }
-        lines.append(
-            #"<p class="soft">\#(t("A restore needs the file \("rescue.json") from a node's data directory. Keep a copy somewhere else."))</p>"#
-        )
+        lines.append(rescueAdvice)
         if doubtful > 0 {
             let words = t.markup("Some times before \(Frame.time(doubtful)) can't be restored.")
             lines.append(#"<p class="soon">\#(words)</p>"#)
