@@ -31,7 +31,7 @@ struct TokensPage {
                 t("Account"),
                 .select([("", t("A new supervisor with the token's name"))] + accounts),
                 hint: t(
-                    "The token has this account's rights, and cases show its name. A supervisor sees and changes all cases."
+                    "The token has this account's rights, and cases show its name. A supervisor sees and changes all cases. Its reply to an unassigned case makes it the assignee."
                 ),
                 attributes: #"translate="no""#
             ),
