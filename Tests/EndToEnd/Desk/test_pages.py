@@ -35,7 +35,9 @@ TEXTS = """() => {
   return texts;
 }"""
 # Addresses that are no pages, or that leave the site.
-NO_PAGE = re.compile(r"/entries/|/events|/files|\.csv$")
+NO_PAGE = re.compile(r"/entries/|/events|/files|\.(csv|json)$")
+# The API's reference is generated from the comments of the .proto files, which are in English.
+ENGLISH_PAGE = "/api"
 PAGES_MAX = 160
 
 
@@ -135,7 +137,7 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
                           (mia, "/", "/find?q=снова", "/desk/find.7"), (ann, "/my")):
         for path in pages(page, node, *starts):
             paths.append(path)
-            for text in filter(latin, page.evaluate(TEXTS)):
+            for text in filter(latin, page.evaluate(TEXTS) if path != ENGLISH_PAGE else []):
                 faults[f"not translated: {text.strip()}"].append(path)
             for width, scheme in looks:
                 page.set_viewport_size({"width": width, "height": 800})
