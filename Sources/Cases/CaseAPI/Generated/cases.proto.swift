@@ -2177,7 +2177,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.principals }
         _modify { Box.makeUnique(&box); yield &box.value.principals }
     }
-    /// The first page of canned replies. Set only if the request has a `case_id`.
+    /// The first page of saved replies. Set only if the request has a `case_id`.
     public var replies: ListRepliesResponse {
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }

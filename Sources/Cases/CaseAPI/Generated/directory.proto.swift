@@ -1237,7 +1237,7 @@ public struct MacroSteps: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "add_tags", 2: "remove_tags", 3: "priority", 4: "queue", 5: "status"] }
 }
 
-/// Adds or replaces a canned reply.
+/// Adds or replaces a saved reply.
 public struct PutReplyRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
@@ -1267,7 +1267,7 @@ public struct PutReplyRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "reply", 3: "only_new", 4: "directory_version"] }
 }
 
-/// A page of canned replies.
+/// A page of saved replies.
 public struct ListRepliesResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
     public var replies: [SavedReply] = []
