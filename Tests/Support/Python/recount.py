@@ -51,6 +51,7 @@ class Life:
         self.answers, self.transfers, self.workers, self.calls, self.answered_calls = 0, 0, set(), set(), set()
         self.conversed = self.needed_more = self.may_be_thanks = self.only_thanks = self.was_resolved = self.is_merged = False
         self.waits_since, self.worked_since, self.worked = None, None, 0
+        self.last_message_at, self.ends_with_reply = self.created, False
 
     def fact(self, agent, **numbers):
         return Fact(self.at, self.queue, self.team, agent, self.case["channel"], self.case["tags"], numbers)
@@ -190,12 +191,20 @@ class Life:
         elif has_asked:
             self.waits_since = self.waits_since or self.at
         for entry in entries:
-            if entry["field"] == "merged-from" and entry["to"] and (since := self.centre.cases[entry["to"]].waits_since):
-                self.waits_since = min(since, self.waits_since or since)
+            if entry["field"] == "merged-from" and entry["to"] and (source := self.centre.cases[entry["to"]]).waits_since and not self.has_answered(source):
+                self.waits_since = min(source.waits_since, self.waits_since or source.waits_since)
+        if comments:
+            self.last_message_at, self.ends_with_reply = self.at, self.role in (*PEOPLE, "ai-agent")
+        elif any(entry.get("call") for entry in entries):
+            self.last_message_at = self.at
         if self.status in WORKED_ON:
             self.worked_since = self.worked_since or self.at
         elif self.worked_since:
             self.worked, self.worked_since = self.worked + self.business_ms(self.worked_since), None
+
+    def has_answered(self, source):
+        return (self.case["requester"]["principal"] == source.case["requester"]["principal"] and not self.waits_since and self.ends_with_reply
+                and self.last_message_at > source.last_message_at)
 
     def counts(self):
         return not (self.case["is_sample"] or self.case["spam"] and not self.answers or self.is_merged)
