@@ -134,7 +134,13 @@ extension CaseMachine {
             under: facts.version
         )
         if facts.version >= 5 {
-            after.recordMilestones(events, since: start, command.action.name, by: command.actor)
+            after.recordMilestones(
+                events,
+                since: start,
+                command.action.name,
+                by: command.actor,
+                service: facts.service
+            )
         }
         return CaseStep(command, events, from: before, to: after)
     }

@@ -15,7 +15,8 @@ extension CaseRecord {
         _ events: [CaseEvent],
         since before: CaseRecord,
         _ action: ActionName,
-        by actor: Actor
+        by actor: Actor,
+        service: [QueueID: QueueService]
     ) {
         // The most common command reaches no milestone: a plain comment on an answered case.
         if action == .comment, events.count == 1, before.answers > 1, channel != .chat,
@@ -42,6 +43,14 @@ extension CaseRecord {
             before.answers == 0 ? .firstResponseTarget : .nextResponseTarget
         record(target, of: .answer, isDone: answers > before.answers, by: responder, since: before)
         record(.resolutionTarget, of: .solution, isDone: isResolution, by: owner, since: before)
+        // A paused clock has no deadline, and one that resumes in closed hours is due at the next
+        // opening. Yet its time may be used up, as after a transfer to a queue with a shorter target.
+        if isResolution, milestones[.resolutionTarget]?.value == 1,
+            let limit = service[before.queue]?.time(for: .solution, before.priority),
+            workTime.milliseconds > limit.milliseconds
+        {
+            reach(.resolutionTarget, by: owner, 0)
+        }
     }
 
     /// True if the command shows that one question and one answer did not settle the case.

@@ -140,6 +140,17 @@ import Testing
         #expect(sum() == CaseStatistics(thanks: 1))
     }
 
+    @Test(arguments: [(5_400, 0), (7_200, 1)] as [(Int64, UInt64)])
+    mutating func aPausedCaseMeetsItsTargetOnlyIfTimeWasLeft(seconds: Int64, met: UInt64) throws {
+        let levels = [ServiceLevel(.solution, within: .seconds(seconds))]
+        facts = ShardFacts(service: [Fixture.queue.id: QueueService(levels: levels)])
+        try begin()
+        try act(.assignToMe, by: .owner)
+        try act(.requestInfo(question: "Which lamp?"), by: .owner)
+        try act(Self.resolveSilently, by: .owner)
+        #expect(sum().promised == 1 && sum().inTime == met)
+    }
+
     @Test mutating func aMergedCaseCountsNoThankYou() throws {
         try begin { $0.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)] }
         try act(.thanks, by: .agent)
