@@ -155,7 +155,7 @@ def test_ten_minutes_of_generated_requests_find_no_server_error(cluster, api):
              "--header", f"Authorization: Bearer {api.token}", "--checks", "not_a_server_error,response_schema_conformance", "--max-time", "600",
              "--exclude-path-regex", r"Backups/Create|Node$", "--suppress-health-check", "all", "--request-timeout", "90"]
     assert subprocess.call(words, cwd=cluster.work) == 0
-    assert api("Directory/Me")["admin"]
+    assert Api(cluster, "crm")("Directory/Me")["admin"]  # The node has closed the first connection, which was idle.
 
 
 @pytest.mark.release
