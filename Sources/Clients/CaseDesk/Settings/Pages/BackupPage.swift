@@ -83,7 +83,11 @@ struct BackupPage {
     }
 
     private var rescueAdvice: HTML {
-        "<p><b>\(t("Once the backup has started, copy the file \("rescue.json") from a node's data directory to a safe place. It has all that a restore needs."))</b></p>"
+        let file: HTML = #"<code translate="no">rescue.json</code>"#
+        let advice = t.markup(
+            "Once the backup has started, copy the file \(file) from a node's data directory to a safe place. It has all that a restore needs."
+        )
+        return "<p><b>\(advice)</b></p>"
     }
 
     private func extent(at location: String) -> HTML {
