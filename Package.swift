@@ -50,12 +50,19 @@ let network = [
     library(
         "Sources/Network/HTTP1Transport",
         uses: [
-            "HTTP2Transport", "Primitives", "HTTPTypes", "Hummingbird", "HummingbirdCore",
-            "Logging",
-            "NIOCore", "NIOPosix",
+            "HTTP2Server", "HTTP2Transport", "Primitives", "HTTPTypes", "Hummingbird",
+            "HummingbirdCore", "Logging", "NIOCore", "NIOPosix",
         ]
     ),
     library("Sources/Network/RPC", uses: ["HTTP2Transport", "Primitives", "NIOCore", "NIOPosix"]),
+    library(
+        "Sources/Network/HTTP2Server",
+        uses: ["COpenSSL", "HTTP2Transport", "NIOCore", "NIOPosix"]
+    ),
+    library(
+        "Sources/Network/RPCServer",
+        uses: ["HTTP2Server", "HTTP2Transport", "Primitives", "RPC", "NIOCore", "NIOPosix"]
+    ),
 ]
 
 let cluster = [
@@ -69,8 +76,8 @@ let cluster = [
     library(
         "Sources/Cluster/ShardRuntime",
         uses: [
-            "HTTP2Transport", "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicaStore",
-            "ReplicationLog", "Logging", "NIOCore", "NIOPosix",
+            "HTTP2Transport", "Primitives", "RPC", "RPCServer", "RaftCore", "ReplicaDriver",
+            "ReplicaStore", "ReplicationLog", "Logging", "NIOCore", "NIOPosix",
         ]
     ),
 ]
@@ -118,10 +125,10 @@ let server = [
         "Sources/Server/CaseServices",
         uses: [
             "CCurl", "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
-            "CaseJSON", "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime",
-            "CaseStore", "CommonMark", "Curl", "HTTP2Transport", "Mail", "Primitives", "RPC",
-            "ReplicaStore",
-            "ShardRuntime", "Translations", "Logging", "NIOCore", "NIOPosix",
+            "CaseJSON", "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime", "CaseStore",
+            "CommonMark", "Curl", "HTTP2Server", "HTTP2Transport", "Mail", "Primitives", "RPC",
+            "RPCServer", "ReplicaStore", "ShardRuntime", "Translations", "Logging", "NIOCore",
+            "NIOPosix",
         ],
         embeds: true
     ),
@@ -129,9 +136,9 @@ let server = [
         "Sources/Server/CaseServer",
         uses: [
             "CaseAPI", "CaseBackup", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices",
-            "CaseStore", "HTTP1Transport", "HTTP2Transport", "Primitives", "RPC", "RaftCore",
-            "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime", "Hummingbird",
-            "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
+            "CaseStore", "HTTP1Transport", "HTTP2Server", "HTTP2Transport", "Primitives", "RPC",
+            "RPCServer", "RaftCore", "ReplicaDriver", "ReplicaStore", "ReplicationLog",
+            "ShardRuntime", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ]
     ),
 ]
@@ -158,8 +165,8 @@ let clients = [
     library(
         "Sources/Clients/CaseHTTP",
         uses: [
-            "CZlib", "CaseAPI", "CaseJSON", "HTTP1Transport", "Primitives", "RPC", "WebPages",
-            "HTTPTypes", "Hummingbird", "NIOCore", "NIOPosix",
+            "CZlib", "CaseAPI", "CaseJSON", "HTTP1Transport", "Primitives", "RPC", "RPCServer",
+            "WebPages", "HTTPTypes", "Hummingbird", "NIOCore", "NIOPosix",
         ],
         embeds: true
     ),
@@ -167,10 +174,9 @@ let clients = [
         "Sources/Clients/CaseDesk",
         uses: [
             "CaseChannels", "CaseClient", "CaseDirectory", "CaseHTTP", "CaseKnowledge",
-            "CaseLabels", "CaseModel",
-            "CommonMark", "HTTP1Transport", "HTTP2Transport", "Primitives", "Translations",
-            "WebPages",
-            "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
+            "CaseLabels", "CaseModel", "CommonMark", "HTTP1Transport", "HTTP2Server",
+            "HTTP2Transport", "Primitives", "Translations", "WebPages", "HTTPTypes", "Hummingbird",
+            "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ],
         embeds: true
     ),
@@ -188,8 +194,8 @@ let programs = [
     program(
         "Sources/Programs/casectl",
         uses: [
-            "COpenSSL", "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "HTTP2Transport",
-            "Primitives", "Translations", "ArgumentParser",
+            "COpenSSL", "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "HTTP2Server",
+            "HTTP2Transport", "Primitives", "Translations", "ArgumentParser",
         ]
     ),
     program(
@@ -256,7 +262,8 @@ let moduleTests = [
         "Tests/Modules/Clients/CaseClientTests",
         uses: [
             "CaseAPI", "CaseClient", "HTTP2Transport", "Primitives", "ProcessSupport", "RPC",
-            "TestSupport", "casebench", "casectl", "ArgumentParser", "NIOCore", "NIOPosix",
+            "RPCServer", "TestSupport", "casebench", "casectl", "ArgumentParser", "NIOCore",
+            "NIOPosix",
         ]
     ),
     suite(
@@ -286,30 +293,32 @@ let moduleTests = [
     suite(
         "Tests/Modules/Network/HTTP2TransportTests",
         uses: [
-            "CNghttp2", "COpenSSL", "HTTP2Transport", "Primitives", "TestSupport", "NIOCore",
-            "NIOEmbedded", "NIOPosix",
+            "CNghttp2", "COpenSSL", "HTTP2Server", "HTTP2Transport", "Primitives", "TestSupport",
+            "NIOCore", "NIOEmbedded", "NIOPosix",
         ]
     ),
     suite(
         "Tests/Modules/Network/RPCTests",
         uses: [
-            "CNghttp2", "HTTP2Transport", "Primitives", "RPC", "TestSupport", "NIOCore", "NIOPosix",
+            "CNghttp2", "HTTP2Server", "HTTP2Transport", "Primitives", "RPC", "RPCServer",
+            "TestSupport", "NIOCore", "NIOPosix",
         ]
     ),
     suite(
         "Tests/Modules/Server/CaseServerTests",
         uses: [
             "CaseAPI", "CaseDirectory", "CaseModel", "CaseServer", "CaseServices", "CaseStore",
-            "DiskSimulator", "HTTP2Transport", "Mail", "Primitives", "ProcessSupport", "RPC",
-            "RaftCore", "ReplicaStore", "ReplicationLog", "ShardRuntime", "TestSupport", "Logging",
-            "NIOCore", "NIOPosix", "ServiceLifecycle",
+            "DiskSimulator", "HTTP2Server", "HTTP2Transport", "Mail", "Primitives",
+            "ProcessSupport", "RPC", "RPCServer", "RaftCore", "ReplicaStore", "ReplicationLog",
+            "ShardRuntime", "TestSupport", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ]
     ),
     suite(
         "Tests/Modules/Server/CaseServicesTests",
         uses: [
             "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices", "CaseStore",
-            "Mail", "Primitives", "RPC", "RaftCore", "ReplicaStore", "ShardRuntime", "TestSupport",
+            "Mail", "Primitives", "RPC", "RPCServer", "RaftCore", "ReplicaStore", "ShardRuntime",
+            "TestSupport",
         ]
     ),
     suite(

@@ -33,7 +33,7 @@ def option(described, name):
 def module_of(file):
     """The Swift module that gets the file's types."""
     if file.package.startswith("grpc."):
-        return "RPC"
+        return "RPCServer"
     return option(file, "module") or ("ShardRuntime" if file.name.endswith("/peer.proto") else "CaseAPI")
 
 

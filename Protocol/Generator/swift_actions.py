@@ -174,7 +174,7 @@ def sources():
 
     plain = [a for a in actions if "function" not in a.row.custom]
     named = switch("name", [line for a in plain for line in a.from_form()] + ["default: return nil"])
-    yield file("CaseClient", ["CaseAPI", "FoundationEssentials", "Primitives"], block("extension CaseOperation {", [
+    yield file("CaseClient", ["CaseAPI", "Foundation", "Primitives"], block("extension CaseOperation {", [
         *(line for a in plain for line in [*a.client(), ""]),
         "/// The action of this name, with its fields read from a form; nil for an unknown name.",
         *block("package init?(named name: String, _ value: (_ field: String) -> String) {", named)]))

@@ -76,9 +76,9 @@ def dates(message):
 
 def sources():
     groups = [group(f, i, s) for f in FILES if module_of(f) == "CaseAPI" for i, s in enumerate(f.service)]
-    yield generated("CaseClient", "Calls"), source("casecluster/v1", ["CaseAPI", "FoundationEssentials", "Primitives"], groups)
+    yield generated("CaseClient", "Calls"), source("casecluster/v1", ["CaseAPI", "Foundation", "Primitives"], groups)
     extensions = [block(f"extension {t.swift} {{", spaced(dates(t))) for t in TYPES.values() if dates(t)]
-    yield generated("CaseClient", "Dates"), source("casecluster/v1", ["CaseAPI", "FoundationEssentials"], extensions)
+    yield generated("CaseClient", "Dates"), source("casecluster/v1", ["CaseAPI", "Foundation"], extensions)
 
 
 if __name__ == "__main__":

@@ -30,7 +30,9 @@ def generated(module, name):
 
 
 def source(origin, imports, parts):
-    head = [f"// Written by Protocol/generate from {origin}. Do not edit.", "", *(f"import {name}" for name in sorted(imports))]
+    head = [f"// Written by Protocol/generate from {origin}. Do not edit.", "", *(f"import {name}" for name in sorted(imports) if name != "Foundation")]
+    if "Foundation" in imports:
+        head += ["", "#if canImport(FoundationEssentials)", "import FoundationEssentials", "#else", "import Foundation", "#endif"]
     return "\n\n".join("\n".join(part) for part in [head, *parts] if part) + "\n"
 
 

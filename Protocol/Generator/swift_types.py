@@ -506,11 +506,11 @@ def sources():
     # Clients do not reach the nodes' own service.
     offered = [f for f in FILES if f.name.startswith(("casecluster/v1", "grpc")) and not f.name.endswith("peer.proto")]
     files = block("package static let all = google + [", [line for f in offered for line in descriptor(f)], "]")
-    yield generated("CaseServices", "Descriptors"), source("all files", ["RPC"], [block("extension ProtocolFile {", files)])
+    yield generated("CaseServices", "Descriptors"), source("all files", ["RPCServer"], [block("extension ProtocolFile {", files)])
     # Google's file changes with the version of grpcio-tools, so it is written only if it is missing.
     if not (ROOT / (name := generated("CaseServices", "GoogleDescriptors"))).exists():
         files = block("static let google = [", [line for f in FILES if f.package == "google.protobuf" for line in descriptor(f)], "]")
-        yield name, source("descriptor.proto", ["RPC"], [block("extension ProtocolFile {", files)])
+        yield name, source("descriptor.proto", ["RPCServer"], [block("extension ProtocolFile {", files)])
 
     rows = "".join(f"| `{f.package}.{s.name}` | " + ", ".join(m.name + " (stream of responses)" * m.server_streaming for m in s.method) + " |\n"
                    for f in sorted(offered, key=lambda f: f.name) if f.package == "casecluster.v1" for s in f.service)

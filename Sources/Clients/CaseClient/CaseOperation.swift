@@ -1,5 +1,10 @@
 import CaseAPI
+
+#if canImport(FoundationEssentials)
 import FoundationEssentials
+#else
+import Foundation
+#endif
 
 /// An action on a case. The server decides whether the action is allowed for the case and the
 /// caller.

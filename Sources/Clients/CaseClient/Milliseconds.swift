@@ -1,4 +1,8 @@
+#if canImport(FoundationEssentials)
 import FoundationEssentials
+#else
+import Foundation
+#endif
 
 // The protocol's times are milliseconds since 1970, and 0 means "not set". Generated/Dates.swift
 // offers them as dates.

@@ -3,6 +3,7 @@ import CaseClient
 import CaseHTTP
 import Foundation
 import HTTP1Transport
+import HTTP2Server
 import HTTP2Transport
 import Logging
 import NIOCore

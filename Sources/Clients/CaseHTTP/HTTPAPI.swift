@@ -5,6 +5,7 @@ import Hummingbird
 import NIOCore
 import NIOPosix
 import RPC
+import RPCServer
 
 /// Serves the unary calls by the Connect protocol. Source: connectrpc.com/docs/protocol.
 package struct HTTPAPI: Sendable {

@@ -1,4 +1,5 @@
 import Glibc
+import HTTP2Server
 import HTTP2Transport
 import HTTPTypes
 import Hummingbird

@@ -1,6 +1,11 @@
-import Glibc
 import NIOCore
 import NIOPosix
+
+#if canImport(Glibc)
+import Glibc
+#else
+import Darwin
+#endif
 
 /// An error in the transport below the RPC layer. Each case documents how the caller should react.
 package enum TransportError: Error, Equatable, Sendable {

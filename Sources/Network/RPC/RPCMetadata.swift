@@ -42,7 +42,7 @@ package struct RPCMetadata: Sendable, Equatable, ExpressibleByDictionaryLiteral 
     }
 
     /// Adds a received text value. Names on the wire are already in lower case.
-    mutating func add(wireName name: String, _ value: String) {
+    package mutating func add(wireName name: String, _ value: String) {
         entries.append(Entry(name: name, value: .text(value)))
     }
 

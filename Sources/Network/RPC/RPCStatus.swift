@@ -55,6 +55,9 @@ package struct RPCStatusCode: RawRepresentable, Hashable, Sendable, CustomString
 
 /// The status of a call. This is the only error type that this module exposes.
 package struct RPCStatus: Error, Equatable, Sendable, CustomStringConvertible {
+    /// The standard gRPC metadata key for the retry delay, in milliseconds.
+    package static let pushback = "grpc-retry-pushback-ms"
+
     /// The machine-readable status code.
     package let code: RPCStatusCode
     /// A human-readable message. It must never contain case content, a token or a key.

@@ -6,12 +6,14 @@ import CaseRuntime
 import CaseServices
 import CaseStore
 import Foundation
+import HTTP2Server
 import HTTP2Transport
 import Logging
 import NIOCore
 import NIOPosix
 import Primitives
 import RPC
+import RPCServer
 import RaftCore
 import ReplicaStore
 import ReplicationLog

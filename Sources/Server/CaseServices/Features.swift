@@ -5,6 +5,7 @@ import CaseRuntime
 import Logging
 import Mail
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// A node's features. Each has one paragraph in `init`, which registers its calls and its jobs.

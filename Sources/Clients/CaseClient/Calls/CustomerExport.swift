@@ -1,6 +1,11 @@
 import CaseAPI
-import FoundationEssentials
 import Primitives
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
 
 // The parts of a customer's export. Each property is a key of the JSON document: add keys, but
 // never rename one.

@@ -1,6 +1,11 @@
 import CaseAPI
-import FoundationEssentials
 import Primitives
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
 
 // The calls that are more than one request and its response. Generated/Calls.swift has the others.
 extension CaseClient.Customers {

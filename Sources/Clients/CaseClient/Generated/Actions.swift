@@ -1,8 +1,13 @@
 // Written by Protocol/generate from casecluster/v1/cases.proto. Do not edit.
 
 import CaseAPI
-import FoundationEssentials
 import Primitives
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
 
 extension CaseOperation {
     /// Reply to the customer.

@@ -1,8 +1,13 @@
 // Written by Protocol/generate from casecluster/v1. Do not edit.
 
 import CaseAPI
-import FoundationEssentials
 import Primitives
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
 
 extension CaseClient {
     /// The calls of the service `Backups`.

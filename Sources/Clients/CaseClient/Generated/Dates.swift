@@ -1,7 +1,12 @@
 // Written by Protocol/generate from casecluster/v1. Do not edit.
 
 import CaseAPI
+
+#if canImport(FoundationEssentials)
 import FoundationEssentials
+#else
+import Foundation
+#endif
 
 extension Case {
     /// The creation time.

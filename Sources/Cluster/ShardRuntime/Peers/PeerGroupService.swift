@@ -1,6 +1,7 @@
 import NIOCore
 import Primitives
 import RPC
+import RPCServer
 import RaftCore
 import ReplicaDriver
 import Synchronization

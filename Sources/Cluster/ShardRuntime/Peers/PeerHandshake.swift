@@ -1,6 +1,7 @@
 import Foundation
 import Primitives
 import RPC
+import RPCServer
 
 /// Identifies this node to its peers and verifies their identities.
 package struct PeerHandshake: Sendable {

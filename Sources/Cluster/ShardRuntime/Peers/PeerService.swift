@@ -3,6 +3,7 @@ import NIOCore
 import NIOPosix
 import Primitives
 import RPC
+import RPCServer
 import RaftCore
 import Synchronization
 

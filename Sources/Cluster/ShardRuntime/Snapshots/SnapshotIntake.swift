@@ -1,6 +1,7 @@
 import NIOPosix
 import Primitives
 import RPC
+import RPCServer
 import RaftCore
 import Synchronization
 

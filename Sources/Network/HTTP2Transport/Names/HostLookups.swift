@@ -1,6 +1,11 @@
-import Glibc
 import NIOCore
 import Synchronization
+
+#if canImport(Glibc)
+import Glibc
+#else
+import Darwin
+#endif
 
 /// Runs the DNS lookups of the whole process.
 ///
@@ -131,20 +136,23 @@ final class HostLookups: Sendable {
     /// delay other work.
     static func onThread(_ body: @escaping @Sendable () -> Void) {
         let box = Unmanaged.passRetained(ThreadBody(body))
+        #if canImport(Glibc)
         var thread = pthread_t()
+        #else
+        var thread: pthread_t?
+        #endif
         let code = pthread_create(
             &thread,
             nil,
             { raw in
-                guard let raw else { return nil }
+                pthread_detach(pthread_self())
+                guard let raw = raw as UnsafeMutableRawPointer? else { return nil }
                 Unmanaged<ThreadBody>.fromOpaque(raw).takeRetainedValue().body()
                 return nil
             },
             box.toOpaque()
         )
-        if code == 0 {
-            pthread_detach(thread)
-        } else {
+        if code != 0 {
             // No thread could be created, so run on the caller's thread.
             box.takeRetainedValue().body()
         }

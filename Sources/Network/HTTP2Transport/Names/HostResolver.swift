@@ -1,6 +1,11 @@
-import Glibc
 import NIOCore
 import NIOPosix
+
+#if canImport(Glibc)
+import Glibc
+#else
+import Darwin
+#endif
 
 /// Resolves one connection's target host through `HostLookups`, without blocking other lookups.
 ///
@@ -49,7 +54,11 @@ func systemLookup(
     _ port: Int
 ) -> Result<HostLookups.Addresses, any Error> {
     var hints = addrinfo()
+    #if canImport(Glibc)
     hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
+    #else
+    hints.ai_socktype = SOCK_STREAM
+    #endif
     hints.ai_protocol = Int32(IPPROTO_TCP)
     var first: UnsafeMutablePointer<addrinfo>?
     let code = getaddrinfo(host, String(port), &hints, &first)

@@ -1,11 +1,11 @@
 import COpenSSL
 
 /// OpenSSL's error queue is per thread and outlives calls: clear it before a call, read it after.
-enum OpenSSLErrors {
-    static func clear() { ERR_clear_error() }
+package enum OpenSSLErrors {
+    package static func clear() { ERR_clear_error() }
 
     /// Returns OpenSSL's message for the oldest error and clears the error queue.
-    static func take() -> String {
+    package static func take() -> String {
         let code = ERR_get_error()
         ERR_clear_error()
         guard code != 0 else { return "no detail" }

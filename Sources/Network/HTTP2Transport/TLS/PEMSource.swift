@@ -24,7 +24,7 @@ package enum PEMSource: Sendable {
         }
     }
 
-    func read() throws(TransportError) -> [UInt8] {
+    func contents() throws(TransportError) -> [UInt8] {
         switch self {
         case .bytes(let bytes): return bytes
         case .file(let path): return try Self.readFile(path)
@@ -38,7 +38,7 @@ package enum PEMSource: Sendable {
         var text: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: 16_384)
         while true {
-            let count = Glibc.read(descriptor, &piece, piece.count)
+            let count = read(descriptor, &piece, piece.count)
             if count < 0, errno == EINTR { continue }
             guard count >= 0 else { throw .file(path: path, errno: errno) }
             guard count > 0 else { return text }
@@ -49,9 +49,9 @@ package enum PEMSource: Sendable {
 }
 
 /// Parses PEM text with libcrypto. The caller must free the returned objects.
-enum PEM {
+package enum PEM {
     /// Returns all certificates in the text, in order. Throws if there are none.
-    static func certificates(_ text: [UInt8]) throws(TransportError) -> [OpaquePointer] {
+    package static func certificates(_ text: [UInt8]) throws(TransportError) -> [OpaquePointer] {
         OpenSSLErrors.clear()
         guard let bio = BIO_new_mem_buf(text, Int32(clamping: text.count)) else {
             throw .openSSL(OpenSSLErrors.take())
@@ -73,7 +73,7 @@ enum PEM {
     }
 
     /// Parses the private key in the PEM text.
-    static func key(_ text: [UInt8]) throws(TransportError) -> OpaquePointer {
+    package static func key(_ text: [UInt8]) throws(TransportError) -> OpaquePointer {
         OpenSSLErrors.clear()
         guard let bio = BIO_new_mem_buf(text, Int32(clamping: text.count)) else {
             throw .openSSL(OpenSSLErrors.take())
@@ -89,7 +89,7 @@ enum PEM {
     }
 
     /// Returns the bytes that `write` writes to a memory BIO.
-    static func text(
+    package static func text(
         _ write: (OpaquePointer) -> Int32
     ) throws(TransportError) -> [UInt8] {
         OpenSSLErrors.clear()

@@ -63,7 +63,7 @@ package enum X509Fields {
     }
 
     /// Returns the public part of a key in DER, or nothing if it can't be encoded.
-    static func publicKey(_ key: OpaquePointer?) -> [UInt8] {
+    package static func publicKey(_ key: OpaquePointer?) -> [UInt8] {
         var bytes: UnsafeMutablePointer<UInt8>?
         let count = i2d_PUBKEY(key, &bytes)
         defer { CRYPTO_free(bytes, nil, 0) }
@@ -97,7 +97,7 @@ package enum IPAddress {
     package static func isValid(_ text: String) -> Bool { bytes(text) != nil }
 
     /// Parses an IP address into bytes. Returns nil if the text is not an IP address.
-    static func bytes(_ text: String) -> [UInt8]? {
+    package static func bytes(_ text: String) -> [UInt8]? {
         var four = in_addr()
         if inet_pton(AF_INET, text, &four) == 1 { return withUnsafeBytes(of: four) { Array($0) } }
         var sixteen = in6_addr()

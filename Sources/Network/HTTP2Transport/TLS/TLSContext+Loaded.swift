@@ -7,9 +7,9 @@ struct TLSMaterial: Equatable, Sendable {
     let roots: [UInt8]
 
     init(_ configuration: TLSConfiguration) throws(TransportError) {
-        certificate = try configuration.certificate?.read() ?? []
-        key = try configuration.key?.read() ?? []
-        roots = try configuration.roots?.read() ?? []
+        certificate = try configuration.certificate?.contents() ?? []
+        key = try configuration.key?.contents() ?? []
+        roots = try configuration.roots?.contents() ?? []
     }
 }
 

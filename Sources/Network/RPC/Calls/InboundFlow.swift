@@ -6,12 +6,14 @@ import HTTP2Transport
 /// If no complete message is waiting, credit for a partial message is returned immediately, because
 /// a message may be larger than the window. Invariant: the buffered bytes stay below one window
 /// plus one message.
-struct InboundFlow {
+package struct InboundFlow {
     private var waitingMessages = 0
     private var owedCredit = 0
 
+    package init() {}
+
     /// Records received bytes and the number of messages that they completed.
-    mutating func received(_ bytes: Int, completed: Int, on stream: HTTP2Stream) {
+    package mutating func received(_ bytes: Int, completed: Int, on stream: HTTP2Stream) {
         owedCredit += bytes
         waitingMessages += completed
         if completed > 0 { stream.messageCompleted() }
@@ -19,7 +21,7 @@ struct InboundFlow {
     }
 
     /// Records that the reader consumed a message.
-    mutating func taken(_ messageBytes: Int, on stream: HTTP2Stream) {
+    package mutating func taken(_ messageBytes: Int, on stream: HTTP2Stream) {
         precondition(waitingMessages > 0, "a message was taken twice")
         waitingMessages -= 1
         stream.releaseHeld(min(messageBytes + MessageFrame.prefixBytes, stream.heldBytes))

@@ -4,26 +4,26 @@ import Synchronization
 /// Runs jobs from any thread in order on a connection's event loop, with one thread hop per batch.
 ///
 /// A job submitted on the event loop runs immediately if no other job is queued.
-final class LoopBatcher: Sendable {
-    typealias Job = @Sendable () -> Void
+package final class LoopBatcher: Sendable {
+    package typealias Job = @Sendable () -> Void
 
     private struct State {
         var jobs: [Job] = []
         var isScheduled = false
     }
 
-    let eventLoop: any EventLoop
+    package let eventLoop: any EventLoop
     private let state = Mutex(State())
     /// Runs a batch; it writes to the socket once, after the last job.
     private let runBatch: NIOLoopBound<(_ jobs: [Job]) -> Void>
 
     /// Must be called on the event loop.
-    init(eventLoop: any EventLoop, runBatch: @escaping (_ jobs: [Job]) -> Void) {
+    package init(eventLoop: any EventLoop, runBatch: @escaping (_ jobs: [Job]) -> Void) {
         self.eventLoop = eventLoop
         self.runBatch = NIOLoopBound(runBatch, eventLoop: eventLoop)
     }
 
-    func submit(_ job: @escaping Job) {
+    package func submit(_ job: @escaping Job) {
         let isOnLoop = eventLoop.inEventLoop
         let (runsNow, schedules) = state.withLock { state in
             if isOnLoop, !state.isScheduled { return (true, false) }
@@ -37,7 +37,7 @@ final class LoopBatcher: Sendable {
     }
 
     /// Like `submit`, but never runs the job inline. Use it while holding a lock.
-    func enqueue(_ job: @escaping Job) {
+    package func enqueue(_ job: @escaping Job) {
         let schedules = state.withLock { state in
             state.jobs.append(job)
             defer { state.isScheduled = true }

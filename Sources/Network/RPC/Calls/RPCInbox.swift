@@ -4,11 +4,11 @@ import Synchronization
 /// The queue between a stream and its reader.
 ///
 /// Invariant: the reader never waits while messages are queued.
-final class RPCInbox: Sendable {
+package final class RPCInbox: Sendable {
     private typealias Outcome = Result<[UInt8]?, RPCStatus>
     private typealias Reader = CheckedContinuation<Outcome, Never>
     private typealias Receiver = @Sendable (RPCInbound) -> Void
-    typealias OnTaken = @Sendable (_ messageBytes: Int) -> Void
+    package typealias OnTaken = @Sendable (_ messageBytes: Int) -> Void
 
     private struct State {
         var messages = CircularBuffer<[UInt8]>(initialCapacity: 2)
@@ -27,14 +27,16 @@ final class RPCInbox: Sendable {
 
     private let state = Mutex(State())
 
+    package init() {}
+
     /// Registers `onTaken`, which is called on any thread with the length of each message that the
     /// reader consumes.
-    func attach(onTaken: @escaping OnTaken) {
+    package func attach(onTaken: @escaping OnTaken) {
         state.withLock { $0.onTaken = onTaken }
     }
 
     /// Delivers or queues a message. Called on the connection's event loop.
-    func push(_ message: [UInt8]) {
+    package func push(_ message: [UInt8]) {
         let wake = state.withLock { state -> Wake in
             if let receiver = state.receiver {
                 return Wake(receiver: receiver, onTaken: state.onTaken)
@@ -52,7 +54,7 @@ final class RPCInbox: Sendable {
     }
 
     /// Ends the message sequence. Only the first call has an effect.
-    func finish(_ end: RPCInbound) {
+    package func finish(_ end: RPCInbound) {
         let wake = state.withLock { state -> Wake in
             guard state.end == nil else { return Wake() }
             state.end = end

@@ -19,9 +19,13 @@ package struct RPCMessages: AsyncSequence, Sendable {
     package typealias Element = [UInt8]
     package typealias Failure = RPCStatus
 
-    let inbox: RPCInbox
+    package let inbox: RPCInbox
     /// Keeps the call alive while it is read.
     let owner: (any AnyObject & Sendable)?
+
+    package init(inbox: RPCInbox, owner: (any AnyObject & Sendable)?) {
+        (self.inbox, self.owner) = (inbox, owner)
+    }
 
     package struct AsyncIterator: AsyncIteratorProtocol {
         let inbox: RPCInbox

@@ -17,7 +17,7 @@ package enum RPCWriteResult: Sendable {
 package final class RPCWriter: Sendable {
     let core: WriterCore
 
-    init(core: WriterCore) { self.core = core }
+    package init(core: WriterCore) { self.core = core }
 
     deinit {
         core.finish(RPCStatus(.internalError, "the handler dropped its call"), [:])
@@ -49,7 +49,7 @@ package final class RPCWriter: Sendable {
 }
 
 /// The stream that receives a writer's messages. Its methods can be called from any thread.
-protocol WriterTarget: Sendable {
+package protocol WriterTarget: Sendable {
     func write(_ message: [UInt8])
     func finish(_ status: RPCStatus, _ metadata: RPCMetadata)
     /// Discards the queued messages, because the writer has queued more bytes than allowed.
@@ -59,7 +59,7 @@ protocol WriterTarget: Sendable {
 /// The state shared by an `RPCWriter` and its stream.
 ///
 /// Invariant: `queuedBytes` counts the written bytes that have not left the stream's queue.
-final class WriterCore: Sendable {
+package final class WriterCore: Sendable {
     private struct State {
         var queuedBytes = 0
         var closed: RPCStatus?
@@ -75,7 +75,7 @@ final class WriterCore: Sendable {
     private let limits: RPCLimits
     private let state: Mutex<State>
 
-    init(limits: RPCLimits) {
+    package init(limits: RPCLimits) {
         self.limits = limits
         state = Mutex(State())
     }
@@ -85,7 +85,7 @@ final class WriterCore: Sendable {
     }
 
     /// Attaches the newly opened stream and forwards the messages written so far.
-    func attach(_ target: any WriterTarget) {
+    package func attach(_ target: any WriterTarget) {
         state.withLock { state in
             for message in state.early { target.write(message) }
             state.early = []
@@ -95,7 +95,7 @@ final class WriterCore: Sendable {
         }
     }
 
-    func write(_ message: [UInt8]) -> RPCWriteResult {
+    package func write(_ message: [UInt8]) -> RPCWriteResult {
         // Write to the stream while holding the lock, so that messages from different threads stay
         // in order. This cannot block, because the write only queues a job.
         state.withLock { state in
@@ -124,7 +124,7 @@ final class WriterCore: Sendable {
         }
     }
 
-    func finish(_ status: RPCStatus, _ metadata: RPCMetadata) {
+    package func finish(_ status: RPCStatus, _ metadata: RPCMetadata) {
         state.withLock { state in
             guard !state.isFinished else { return }
             state.isFinished = true
@@ -137,7 +137,7 @@ final class WriterCore: Sendable {
     }
 
     /// Records that bytes have left the stream's queue.
-    func sent(_ bytes: Int) {
+    package func sent(_ bytes: Int) {
         let actions = state.withLock { state -> [@Sendable () -> Void] in
             state.queuedBytes -= bytes
             assert(state.queuedBytes >= 0)
@@ -150,7 +150,7 @@ final class WriterCore: Sendable {
     }
 
     /// Records that the stream has closed and wakes waiting senders.
-    func close(_ status: RPCStatus) {
+    package func close(_ status: RPCStatus) {
         let actions = state.withLock { state in
             state.closed = state.closed ?? status
             state.early = []
@@ -162,9 +162,9 @@ final class WriterCore: Sendable {
 
     /// Detaches the stream, so that a later `finish` does not access it. This is needed because a
     /// writer may outlive the stream's event loop.
-    func detach() { state.withLock { $0.target = nil } }
+    package func detach() { state.withLock { $0.target = nil } }
 
-    func onDrained(_ action: @escaping @Sendable () -> Void) {
+    package func onDrained(_ action: @escaping @Sendable () -> Void) {
         let runsNow = state.withLock { state in
             guard state.isBehind, state.closed == nil else { return true }
             state.actions.append(action)

@@ -1,7 +1,7 @@
 import HTTP2Transport
 
 /// gRPC message framing: a compression flag, a four-byte length, then the message.
-enum MessageFrame {
+package enum MessageFrame {
     static let prefixBytes = 5
     /// A message up to this size is copied into the same buffer as its length prefix. Copying is
     /// cheaper than queueing two buffers.
@@ -35,7 +35,7 @@ enum MessageFrame {
     }
 
     /// Queues one message on a stream.
-    static func write(_ message: [UInt8], to stream: HTTP2Stream) throws(TransportError) {
+    package static func write(_ message: [UInt8], to stream: HTTP2Stream) throws(TransportError) {
         let (first, second) = pieces(message)
         try stream.write(first, startsMessage: true)
         if let second { try stream.write(second, startsMessage: false) }
@@ -45,23 +45,23 @@ enum MessageFrame {
 /// Splits a body into gRPC messages. It buffers at most one partial message.
 ///
 /// Invariant: memory use grows with the bytes received, not with the declared length.
-struct MessageDeframer: Sendable {
+package struct MessageDeframer: Sendable {
     private let messageBytesMax: Int
     private var prefix: [UInt8] = []
     /// The declared length of the partial message.
-    private(set) var expected: Int?
+    package private(set) var expected: Int?
     private var message: [UInt8] = []
 
-    init(messageBytesMax: Int) { self.messageBytesMax = messageBytesMax }
+    package init(messageBytesMax: Int) { self.messageBytesMax = messageBytesMax }
 
     /// True if no partial message is buffered, so that the body may end here.
-    var isAtBoundary: Bool { expected == nil && prefix.isEmpty }
+    package var isAtBoundary: Bool { expected == nil && prefix.isEmpty }
 
     /// Appends bytes and calls `deliver` for each completed message.
     ///
     /// - Throws: RESOURCE_EXHAUSTED if a message is too long. INTERNAL if a flag is unknown or a
     ///   message is compressed, because compression is never negotiated.
-    mutating func append(
+    package mutating func append(
         _ bytes: UnsafeRawBufferPointer,
         _ deliver: ([UInt8]) -> Void
     ) throws(RPCStatus) {

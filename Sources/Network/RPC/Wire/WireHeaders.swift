@@ -2,13 +2,13 @@ import HTTP2Transport
 import NIOCore
 
 /// Converts between gRPC metadata and HTTP/2 header lists.
-enum WireHeaders {
+package enum WireHeaders {
     /// The headers of every response with HTTP status 200.
-    static let responseHead = StaticHeaders([
+    package static let responseHead = StaticHeaders([
         (":status", "200"), ("content-type", "application/grpc"),
     ])
     /// The trailers of a successful call.
-    static let okTrailers = StaticHeaders([("grpc-status", "0")])
+    package static let okTrailers = StaticHeaders([("grpc-status", "0")])
     static let requestPlain = StaticHeaders([
         (":method", "POST"), (":scheme", "http"), ("content-type", "application/grpc"),
         ("te", "trailers"),
@@ -38,7 +38,7 @@ enum WireHeaders {
 
     /// Whether the name could be a protocol header, judging by its first byte. This avoids full
     /// comparisons for most fields.
-    static func mayBeProtocol(_ name: String) -> Bool {
+    package static func mayBeProtocol(_ name: String) -> Bool {
         switch name.utf8.first {
         case UInt8(ascii: ":"), UInt8(ascii: "c"), UInt8(ascii: "t"), UInt8(ascii: "g"): true
         default: false
@@ -48,7 +48,7 @@ enum WireHeaders {
     /// Extracts the metadata from a header list.
     ///
     /// - Throws: `BadHeader` if a `-bin` field is not valid base64.
-    static func metadata(_ headers: HTTP2Headers) throws(BadHeader) -> RPCMetadata {
+    package static func metadata(_ headers: HTTP2Headers) throws(BadHeader) -> RPCMetadata {
         var metadata = RPCMetadata()
         metadata.reserveCapacity(headers.fields.count)
         for field in headers.fields where !isProtocol(field.name) {
@@ -75,13 +75,13 @@ enum WireHeaders {
     }
 
     /// A header whose value can't be read.
-    struct BadHeader: Error {
-        let name: String
+    package struct BadHeader: Error {
+        package let name: String
     }
 
     /// Appends metadata to a header list. A value that HTTP does not allow is dropped and triggers
     /// an assertion, because it indicates a bug in this program.
-    static func append(_ metadata: RPCMetadata, to headers: inout HTTP2Headers) {
+    package static func append(_ metadata: RPCMetadata, to headers: inout HTTP2Headers) {
         for entry in metadata.entries where !isProtocol(entry.name) {
             switch entry.value {
             case .text(let text):
@@ -97,7 +97,7 @@ enum WireHeaders {
 
     /// The maximum size of a status message. Most clients limit header lists to 8 KiB, and
     /// percent-encoding can triple the size.
-    static let messageBytesMax = 1_024
+    package static let messageBytesMax = 1_024
 
     private static func shortened(_ text: String) -> String {
         guard text.utf8.count > messageBytesMax else { return text }
@@ -108,7 +108,8 @@ enum WireHeaders {
         return String(decoding: bytes, as: UTF8.self) + "…"
     }
 
-    static func trailers(_ status: RPCStatus, _ metadata: RPCMetadata = [:]) -> HTTP2Headers {
+    package static func trailers(_ status: RPCStatus, _ metadata: RPCMetadata = [:]) -> HTTP2Headers
+    {
         var headers = HTTP2Headers()
         headers.append("grpc-status", String(status.code.rawValue))
         if !status.message.isEmpty {
@@ -120,7 +121,7 @@ enum WireHeaders {
     }
 
     /// The status in trailers; nil if there is none.
-    static func status(_ headers: HTTP2Headers) -> RPCStatus? {
+    package static func status(_ headers: HTTP2Headers) -> RPCStatus? {
         guard let text = headers["grpc-status"] else { return nil }
         let code = Int(text).map { RPCStatusCode(rawValue: $0) } ?? .unknown
         let message = headers["grpc-message"].map { PercentText.decode($0) } ?? ""
@@ -132,7 +133,7 @@ enum WireHeaders {
     }
 
     /// Derives a gRPC status from the HTTP status, for a response without `grpc-status`.
-    static func status(http: String?) -> RPCStatus {
+    package static func status(http: String?) -> RPCStatus {
         let code: RPCStatusCode =
             switch http {
             case "400": .internalError
@@ -147,7 +148,7 @@ enum WireHeaders {
 
     /// Whether the content type is `application/grpc` or `application/grpc+proto`. Parameters are
     /// ignored.
-    static func isGRPC(contentType: String?) -> Bool {
+    package static func isGRPC(contentType: String?) -> Bool {
         guard let contentType else { return false }
         // Fast path for the value that nearly all peers send.
         if contentType == "application/grpc" { return true }

@@ -55,7 +55,7 @@ enum PercentText {
 
 /// Encodes and decodes `grpc-timeout`: one to eight digits and a unit. It works on bytes for speed,
 /// because every call has this header.
-enum TimeoutText {
+package enum TimeoutText {
     private static let units: [(letter: UInt8, nanoseconds: Int64)] = [
         (UInt8(ascii: "n"), 1), (UInt8(ascii: "u"), 1_000), (UInt8(ascii: "m"), 1_000_000),
         (UInt8(ascii: "S"), 1_000_000_000), (UInt8(ascii: "M"), 60_000_000_000),
@@ -73,7 +73,7 @@ enum TimeoutText {
     private static let nanosecondsMax: Int64 = 315_360_000 * 1_000_000_000
 
     /// Parses a timeout. Returns nil if the text is invalid.
-    static func decode(_ text: String) -> TimeAmount? {
+    package static func decode(_ text: String) -> TimeAmount? {
         var text = text
         return text.withUTF8 { bytes in
             guard let letter = bytes.last, let unit = units.first(where: { $0.letter == letter }),
@@ -91,7 +91,7 @@ enum TimeoutText {
 
     /// Formats a timeout in the finest unit that fits. Rounds up to four significant digits, so
     /// that the peer never times out first.
-    static func encode(_ amount: TimeAmount) -> String {
+    package static func encode(_ amount: TimeAmount) -> String {
         let nanoseconds = min(max(0, amount.nanoseconds), nanosecondsMax)
         for unit in units {
             var step = unit.nanoseconds

@@ -1,4 +1,5 @@
 import Glibc
+import HTTP2Server
 import HTTP2Transport
 
 /// Generates the six certificate and key files that a small cluster with its own CA needs.

@@ -1,3 +1,4 @@
+import HTTP2Server
 import HTTP2Transport
 
 /// Replaces the certificates in a directory with ones that expire later.

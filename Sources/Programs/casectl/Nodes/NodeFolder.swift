@@ -1,4 +1,5 @@
 import CaseClient
+import HTTP2Server
 import HTTP2Transport
 
 /// A folder with everything that a new node needs to start: its options, its certificate and key,

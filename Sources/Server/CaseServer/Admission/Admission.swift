@@ -3,12 +3,14 @@ import CaseModel
 import CaseRuntime
 import CaseServices
 import Glibc
+import HTTP2Server
 import HTTP2Transport
 import Logging
 import NIOCore
 import NIOPosix
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 import Synchronization
 

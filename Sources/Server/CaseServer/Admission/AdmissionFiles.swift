@@ -2,6 +2,7 @@ import CaseDirectory
 import CaseServices
 import CaseStore
 import Glibc
+import HTTP2Server
 import HTTP2Transport
 import Primitives
 

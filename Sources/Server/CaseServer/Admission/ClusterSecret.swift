@@ -1,5 +1,6 @@
 import CaseBackup
 import Foundation
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
 import NIOPosix

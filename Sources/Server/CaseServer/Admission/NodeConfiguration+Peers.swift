@@ -1,5 +1,6 @@
 import CaseDirectory
 import Glibc
+import HTTP2Server
 import HTTP2Transport
 import NIOPosix
 import Primitives

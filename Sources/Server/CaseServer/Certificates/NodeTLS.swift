@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import HTTP2Server
 import HTTP2Transport
 
 /// Provides the node's certificate. Unless one is configured, the node generates a certificate and

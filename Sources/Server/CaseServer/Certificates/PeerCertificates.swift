@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import HTTP2Server
 import HTTP2Transport
 import Primitives
 import ShardRuntime

@@ -1,3 +1,4 @@
+import HTTP2Server
 import HTTP2Transport
 import Primitives
 import RPC

@@ -1,4 +1,5 @@
 import RPC
+import RPCServer
 import ShardRuntime
 import Synchronization
 

@@ -1,4 +1,5 @@
 import HTTP1Transport
+import HTTP2Server
 import HTTP2Transport
 import Hummingbird
 import Logging

@@ -8,6 +8,7 @@ import NIOCore
 import NIOPosix
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 import Synchronization
 

@@ -1,6 +1,6 @@
 // Written by Protocol/generate from all files. Do not edit.
 
-import RPC
+import RPCServer
 
 extension ProtocolFile {
     package static let all = google + [

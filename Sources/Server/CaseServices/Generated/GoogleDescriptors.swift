@@ -1,6 +1,6 @@
 // Written by Protocol/generate from descriptor.proto. Do not edit.
 
-import RPC
+import RPCServer
 
 extension ProtocolFile {
     static let google = [

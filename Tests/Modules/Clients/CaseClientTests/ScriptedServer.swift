@@ -4,6 +4,7 @@ import NIOCore
 import NIOPosix
 import Primitives
 import RPC
+import RPCServer
 import Synchronization
 import Testing
 

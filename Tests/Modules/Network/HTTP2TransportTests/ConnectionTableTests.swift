@@ -2,6 +2,7 @@ import NIOCore
 import NIOEmbedded
 import Testing
 
+@testable import HTTP2Server
 @testable import HTTP2Transport
 
 /// Goal: a new connection is always admitted, and unauthenticated connections do not evict

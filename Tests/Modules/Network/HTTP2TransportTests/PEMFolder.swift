@@ -1,4 +1,5 @@
 import Foundation
+import HTTP2Server
 import HTTP2Transport
 import TestSupport
 

@@ -3,6 +3,7 @@ import NIOEmbedded
 import Primitives
 import Testing
 
+@testable import HTTP2Server
 @testable import HTTP2Transport
 
 /// Tests two TLS handlers on embedded channels. The test moves the bytes between them.

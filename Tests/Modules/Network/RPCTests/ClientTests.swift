@@ -2,6 +2,7 @@ import HTTP2Transport
 import NIOCore
 import NIOPosix
 import RPC
+import RPCServer
 import TestSupport
 import Testing
 

@@ -1,7 +1,9 @@
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
 import NIOPosix
 import RPC
+import RPCServer
 import Synchronization
 import TestSupport
 import Testing

@@ -1,7 +1,9 @@
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
 import Primitives
 import RPC
+import RPCServer
 import Testing
 
 /// Tests the server against faulty and malicious clients. Each test ends with a valid call to check

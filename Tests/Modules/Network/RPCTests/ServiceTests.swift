@@ -1,6 +1,7 @@
 import NIOCore
 import Primitives
 import RPC
+import RPCServer
 import Testing
 
 /// Tests the health and reflection services, and calls with protobuf messages.

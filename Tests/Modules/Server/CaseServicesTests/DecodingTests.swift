@@ -2,6 +2,7 @@ import CaseModel
 import CaseServices
 import Primitives
 import RPC
+import RPCServer
 import Testing
 
 /// Goal: a request is read however its library wrote it, or is refused with its field's name. A

@@ -5,6 +5,7 @@ import CaseModel
 import CaseStore
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Backups`.
 struct BackupService: Sendable {

@@ -1,6 +1,7 @@
 import CaseBackup
 import CaseDirectory
 import Foundation
+import HTTP2Server
 import HTTP2Transport
 import Synchronization
 

@@ -4,6 +4,7 @@ import CaseRuntime
 import NIOPosix
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Cluster/Checksums` for this node's own replicas, without contacting
 /// other nodes.

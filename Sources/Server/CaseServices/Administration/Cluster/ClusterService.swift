@@ -5,6 +5,7 @@ import CaseRuntime
 import Logging
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 import Synchronization
 import Translations

@@ -4,6 +4,7 @@ import CaseModel
 import NIOCore
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// Implements the membership methods of `casecluster.v1.Cluster`.

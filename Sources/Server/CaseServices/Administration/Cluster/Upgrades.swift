@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// Raises the cluster version at an admin's request. Also reports this node's version to the system

@@ -4,6 +4,7 @@ import CaseModel
 import HTTP2Transport
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 // The settings `staff-rate` and `requester-rate` limit each principal's calls per second. All

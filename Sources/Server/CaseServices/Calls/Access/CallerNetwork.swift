@@ -1,5 +1,6 @@
 import Primitives
 import RPC
+import RPCServer
 
 extension ServiceContext {
     /// Returns the name under which limits count a caller without a token: an IPv4 address, or the

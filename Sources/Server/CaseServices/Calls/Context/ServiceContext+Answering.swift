@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// Authentication of callers, and redirection to the leader.

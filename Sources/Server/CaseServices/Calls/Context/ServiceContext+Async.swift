@@ -5,6 +5,7 @@ import CaseRuntime
 import CaseStore
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 // Async versions of the callback methods. Intake and start-up use them; the hot path does not.

@@ -4,6 +4,7 @@ import CaseModel
 import CaseRuntime
 import Primitives
 import RPC
+import RPCServer
 
 /// A command for the system group, and a function that builds the response once it is applied.
 struct SystemChange<Response> {

@@ -4,6 +4,7 @@ import CaseStore
 import NIOCore
 import Primitives
 import RPC
+import RPCServer
 import ReplicaStore
 import ShardRuntime
 import Synchronization

@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import CaseRuntime
 import CaseStore
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
 import NIOPosix

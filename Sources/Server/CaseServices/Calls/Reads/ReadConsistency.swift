@@ -1,5 +1,6 @@
 import CaseRuntime
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// How up to date a read is.

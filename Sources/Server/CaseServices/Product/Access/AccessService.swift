@@ -4,6 +4,7 @@ import CaseModel
 import Mail
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// Implements `casecluster.v1.Access` and `Directory/Invite`: every way in for somebody who has no

@@ -2,6 +2,7 @@ import CaseAPI
 import CaseDirectory
 import CaseModel
 import CaseRuntime
+import HTTP2Server
 import HTTP2Transport
 import Mail
 import Primitives

@@ -4,6 +4,7 @@ import CaseModel
 import CaseRuntime
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// `casecluster.v1.Cases`: commands and reads on cases.

@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Cases/Desk`, which returns the data for one page of the agents' web
 /// UI. It runs the handlers of the individual RPCs concurrently, so their permission checks apply.

@@ -5,6 +5,7 @@ import CaseStore
 import NIOCore
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Cases/List` and `Count`. Queries all shards, then merges the lists by
 /// sort key or sums the counts.

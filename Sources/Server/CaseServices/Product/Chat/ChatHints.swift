@@ -3,6 +3,7 @@ import CaseModel
 import NIOCore
 import Primitives
 import RPC
+import RPCServer
 import Synchronization
 
 /// Implements `Cases/MarkSeen` and `Cases/Typing`, and notices when a visitor comes and goes.

@@ -4,6 +4,7 @@ import CaseModel
 import CaseStore
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Customers`. This file has the read of one customer.
 ///

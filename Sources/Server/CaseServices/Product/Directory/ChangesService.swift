@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseRuntime
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Directory/Changes`, `VerifyChanges` and `Restore` on the directory's
 /// audit chain.

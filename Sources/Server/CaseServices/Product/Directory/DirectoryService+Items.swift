@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// A directory item that clients see as a message of the API, in lists and in the audit log.

@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 
 /// Serves the saved views. A request can't name a person, so it reaches only the caller's own.
 extension DirectoryService {

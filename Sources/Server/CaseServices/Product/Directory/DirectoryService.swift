@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Directory`, which manages principals, teams, queues and tokens. Every
 /// change is a system group command.

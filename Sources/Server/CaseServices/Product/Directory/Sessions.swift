@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 
 /// Sign-in and sign-out. A session is a separate token, so any node can verify it, and ending it
 /// does not affect other tokens.

@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements the calls of `casecluster.v1.Directory` that manage widgets.
 struct WidgetService: Sendable {

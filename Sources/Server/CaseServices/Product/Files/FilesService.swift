@@ -2,6 +2,7 @@ import CaseAPI
 import CaseModel
 import CaseRuntime
 import CaseStore
+import HTTP2Server
 import HTTP2Transport
 import Mail
 import Primitives

@@ -5,6 +5,7 @@ import Foundation
 import Mail
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// Implements `casecluster.v1.Intake`. A contact (mail, chat or call) is processed in three steps.

@@ -6,6 +6,7 @@ import CaseStore
 import Glibc
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Knowledge`. The system group decides who may change an article.
 struct ArticleService: Sendable {

@@ -4,6 +4,7 @@ import CommonMark
 import HTTP2Transport
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// Implements `casecluster.v1.Help`. Anybody may call it, so it reads only this node's memory.

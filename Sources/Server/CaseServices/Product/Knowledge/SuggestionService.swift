@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseKnowledge
 import CaseModel
 import RPC
+import RPCServer
 
 /// Implements the calls of `casecluster.v1.Assistant` that match questions with articles.
 struct SuggestionService: Sendable {

@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 import Translations
 
 /// Implements `casecluster.v1.Cases/PreviewEmail`. A preview is composed as an email is, but its

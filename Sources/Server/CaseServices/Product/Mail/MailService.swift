@@ -4,6 +4,7 @@ import CaseRuntime
 import CaseStore
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// Implements `casecluster.v1.Cases/Mails` and `RetryMails`, which list and retry undelivered mail

@@ -6,6 +6,7 @@ import Foundation
 import Mail
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.Mailboxes`. Its commands deliberately have no idempotency key. Using
 /// a key would store a hash of the request, from which an attacker could brute-force the mailbox's

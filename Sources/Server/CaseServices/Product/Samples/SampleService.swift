@@ -4,6 +4,7 @@ import CaseModel
 import CaseStore
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `AddSamples`, `ListSamples` and `RemoveSamples` of `casecluster.v1.Intake`.
 ///

@@ -4,6 +4,7 @@ import CaseModel
 import CaseStore
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `Figures` and `Report` of `casecluster.v1.Cases`: statistics in the cluster's time
 /// zone, summed over all shards.

@@ -5,6 +5,7 @@ import CaseRuntime
 import Mail
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 // The later lines of a chat. A follow-up lies in the shard of the case before it, so the files that

@@ -1,10 +1,12 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import HTTP2Server
 import HTTP2Transport
 import Mail
 import Primitives
 import RPC
+import RPCServer
 import ShardRuntime
 
 /// Implements `casecluster.v1.Visitors`. Anybody may call it, so nothing is written before a

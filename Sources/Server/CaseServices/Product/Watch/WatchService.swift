@@ -5,6 +5,7 @@ import CaseStore
 import NIOCore
 import Primitives
 import RPC
+import RPCServer
 import Synchronization
 
 /// Implements `casecluster.v1.Cases/Watch`, which merges the shards' change feeds into one

@@ -1,9 +1,11 @@
+import HTTP2Server
 import HTTP2Transport
 import Logging
 import NIOCore
 import NIOPosix
 import Primitives
 import RPC
+import RPCServer
 import RaftCore
 import Synchronization
 import TestSupport

@@ -1,5 +1,6 @@
 import CaseAPI
 import Foundation
+import HTTP2Server
 import HTTP2Transport
 import Mail
 import TestSupport

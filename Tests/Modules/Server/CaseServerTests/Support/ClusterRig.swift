@@ -1,6 +1,7 @@
 import CaseAPI
 import DiskSimulator
 import Foundation
+import HTTP2Server
 import HTTP2Transport
 import Primitives
 import ProcessSupport

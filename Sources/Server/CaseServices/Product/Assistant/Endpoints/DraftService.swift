@@ -4,6 +4,7 @@ import CaseKnowledge
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements the calls of `casecluster.v1.Assistant` that use the model endpoints. None of them
 /// changes a case, so a model's words reach a customer only in a person's own reply.

@@ -4,6 +4,7 @@ import CaseKnowledge
 import CaseModel
 import Primitives
 import RPC
+import RPCServer
 
 /// Implements `casecluster.v1.AssistantReports`.
 ///

@@ -1,5 +1,7 @@
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
+import RPC
 import Synchronization
 
 /// A gRPC server that listens on one address.

@@ -1,5 +1,7 @@
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
+import RPC
 
 /// The server side of one connection. Use it only on the connection's event loop.
 final class ServerConnection: HTTP2ConnectionDelegate {
@@ -94,29 +96,5 @@ final class ServerConnection: HTTP2ConnectionDelegate {
         }
         if let id { registry.remove(id) }
         id = nil
-    }
-}
-
-/// Holds a connection's handler for jobs submitted from other threads. Confined to the event loop.
-final class HandlerBox {
-    /// Set in `connectionMade` and cleared in `connectionClosed`. See `ConnectionLink` for why it
-    /// is not weak.
-    var handler: HTTP2Handler?
-    var isDraining = false
-
-    /// Runs the jobs, then writes their output to the socket in one batch.
-    func run(_ jobs: [LoopBatcher.Job]) {
-        guard let handler else {
-            // The connection is closed, so nothing can be sent. Run the jobs anyway, because they
-            // also update the state of their calls.
-            for job in jobs { job() }
-            return
-        }
-        handler.batch { for job in jobs { job() } }
-    }
-
-    func drain() {
-        isDraining = true
-        handler?.drain()
     }
 }

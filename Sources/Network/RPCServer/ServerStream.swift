@@ -1,5 +1,7 @@
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
+import RPC
 
 /// The server side of one call. Use it only on the connection's event loop.
 final class ServerStream: HTTP2StreamDelegate {
@@ -425,9 +427,6 @@ final class ServerStream: HTTP2StreamDelegate {
 }
 
 extension RPCStatus {
-    /// The standard gRPC metadata key for the retry delay, in milliseconds.
-    package static let pushback = "grpc-retry-pushback-ms"
-
     /// The status for a large message that exceeds the server's free buffer capacity.
     static let overloaded = RPCStatus(
         .resourceExhausted,

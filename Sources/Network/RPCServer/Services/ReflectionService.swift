@@ -1,4 +1,5 @@
 import Primitives
+import RPC
 
 /// Implements `grpc.reflection.v1` and its older alias `v1alpha`. It describes the server's
 /// services, so that generic tools can call them.

@@ -1,4 +1,5 @@
 import Primitives
+import RPC
 import Synchronization
 
 /// Implements `grpc.health.v1`, which reports whether the server or one of its services accepts

@@ -1,5 +1,7 @@
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
+import RPC
 import Synchronization
 
 /// Gives a handler the metadata, peer, deadline and cancellation state of its call.

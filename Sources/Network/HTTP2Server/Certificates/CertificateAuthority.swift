@@ -1,4 +1,5 @@
 import COpenSSL
+import HTTP2Transport
 
 #if canImport(Glibc)
 import Glibc

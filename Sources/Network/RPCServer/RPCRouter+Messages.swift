@@ -1,6 +1,7 @@
 import NIOCore
 import NIOPosix
 import Primitives
+import RPC
 
 /// Answers a unary call with a protobuf message. Use it once, from any thread.
 package struct MessageReply<Response: CallMessage>: Sendable {
@@ -47,16 +48,6 @@ extension CallMessage {
                 throw refusal(error.path, error.problem + advice)
             }
             throw refusal("request", "is not a \(Self.self): \(error.problem)\(advice)")
-        }
-    }
-
-    /// Decodes a response, and skips unknown fields.
-    /// - Throws: INTERNAL if the bytes are malformed.
-    package init(response bytes: [UInt8]) throws(RPCStatus) {
-        do {
-            try self.init(decoding: bytes, from: .response)
-        } catch {
-            throw RPCStatus(.internalError, "the response is malformed at \(error)")
         }
     }
 }
@@ -144,24 +135,5 @@ extension RPCStatus {
         } else {
             self.init(.internalError, "the handler failed")
         }
-    }
-}
-
-extension RPCClient {
-    /// Calls a unary method with protobuf messages. Cancelling the Task cancels the call.
-    package func unary<Request: CallMessage, Response: CallMessage>(
-        _ path: String,
-        _ request: Request,
-        _ response: Response.Type,
-        metadata: RPCMetadata = [:],
-        deadline: NIODeadline? = nil
-    ) async throws(RPCStatus) -> Response {
-        let reply = try await unary(
-            path,
-            request.encodedBytes,
-            metadata: metadata,
-            deadline: deadline
-        )
-        return try Response(response: reply.message)
     }
 }

@@ -1,5 +1,6 @@
 import HTTP2Transport
 import NIOCore
+import RPC
 
 /// The validated headers of a request.
 struct RequestHead {

@@ -1,3 +1,5 @@
+import RPC
+
 /// Observes a server's calls to collect metrics. Its methods run on event loops, so they must be
 /// fast and must not block.
 package protocol RPCCallObserver: Sendable {

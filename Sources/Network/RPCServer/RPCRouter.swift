@@ -1,4 +1,6 @@
+import HTTP2Server
 import HTTP2Transport
+import RPC
 
 /// Maps method paths to their handlers and access checks. Register all methods before the server
 /// starts.

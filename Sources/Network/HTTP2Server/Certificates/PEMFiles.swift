@@ -1,3 +1,5 @@
+import HTTP2Transport
+
 #if canImport(Glibc)
 import Glibc
 #else

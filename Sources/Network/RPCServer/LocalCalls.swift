@@ -1,5 +1,7 @@
+import HTTP2Server
 import HTTP2Transport
 import NIOCore
+import RPC
 import Synchronization
 
 /// Runs a router's unary methods for another server of this process, without a connection. Access

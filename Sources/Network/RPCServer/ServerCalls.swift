@@ -1,3 +1,4 @@
+import RPC
 import Synchronization
 
 /// A unary call on the server. Complete it once, from any thread.

@@ -1,4 +1,5 @@
 import COpenSSL
+import HTTP2Transport
 
 /// Builds one X.509 certificate, and frees it on deinit.
 final class X509Builder {

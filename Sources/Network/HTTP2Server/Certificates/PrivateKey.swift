@@ -1,4 +1,5 @@
 import COpenSSL
+import HTTP2Transport
 
 /// A key that exists before its certificate does.
 package struct PrivateKey: Sendable {
