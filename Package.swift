@@ -211,97 +211,106 @@ let programs = [
 
 let support = [
     library("Tests/Support/TestSupport"),
+    library("Tests/Support/TestTraits"),
     library("Tests/Support/DirectorySupport", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
     library("Tests/Support/ProcessSupport", uses: ["CaseClient", "Primitives", "TestSupport"]),
 ]
 
 let moduleTests = [
-    suite("Tests/Modules/Base/CommonMarkTests", uses: ["CommonMark"]),
-    suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives"]),
-    suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations"]),
+    suite("Tests/Modules/Base/CommonMarkTests", uses: ["CommonMark", "TestTraits"]),
+    suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives", "TestTraits"]),
+    suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations", "TestTraits"]),
     suite(
         "Tests/Modules/Cases/CaseJSONTests",
         uses: ["CaseJSON", "Primitives", "TestSupport"],
         exclude: ["random_messages.py"]
     ),
-    suite("Tests/Modules/Cases/CaseKnowledgeTests", uses: ["CaseKnowledge", "TestSupport"]),
+    suite(
+        "Tests/Modules/Cases/CaseKnowledgeTests",
+        uses: ["CaseKnowledge", "TestSupport", "TestTraits"]
+    ),
     suite(
         "Tests/Modules/Cases/CaseModelTests",
-        uses: ["CaseLabels", "CaseModel", "Primitives", "TestSupport", "Translations"]
+        uses: [
+            "CaseLabels", "CaseModel", "Primitives", "TestSupport", "TestTraits", "Translations",
+        ]
     ),
     suite(
         "Tests/Modules/Cases/CaseRuntimeTests",
         uses: [
             "CaseAPI", "CaseModel", "CaseRuntime", "CaseStore", "DiskSimulator", "Primitives",
             "RaftCore", "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime",
-            "TestSupport", "NIOCore", "NIOPosix",
+            "TestSupport", "TestTraits", "NIOCore", "NIOPosix",
         ]
     ),
     suite(
         "Tests/Modules/Cases/CaseStoreTests",
         uses: [
             "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard",
-            "Primitives", "RaftCore", "ReplicaStore", "TestSupport", "GRDB", "GRDBSQLite",
+            "Primitives", "RaftCore", "ReplicaStore", "TestSupport", "TestTraits", "GRDB",
+            "GRDBSQLite",
         ]
     ),
     suite(
         "Tests/Modules/Cases/CaseCoordinatorTests",
         uses: [
             "CaseCoordinator", "CaseDirectory", "CaseModel", "DirectorySupport", "NaiveShard",
-            "Primitives", "TestSupport",
+            "Primitives", "TestSupport", "TestTraits",
         ]
     ),
     suite(
         "Tests/Modules/Cases/CaseDirectoryTests",
         uses: [
             "CaseAPI", "CaseDirectory", "CaseModel", "DirectorySupport", "Primitives",
-            "TestSupport",
+            "TestSupport", "TestTraits",
         ]
     ),
     suite(
         "Tests/Modules/Clients/CaseClientTests",
         uses: [
             "CaseAPI", "CaseClient", "HTTP2Transport", "Primitives", "ProcessSupport", "RPC",
-            "RPCServer", "TestSupport", "casebench", "casectl", "ArgumentParser", "NIOCore",
-            "NIOPosix",
+            "RPCServer", "TestSupport", "TestTraits", "casebench", "casectl", "ArgumentParser",
+            "NIOCore", "NIOPosix",
         ]
     ),
     suite(
         "Tests/Modules/Clients/CaseDeskTests",
         uses: [
-            "CaseClient", "CaseDesk", "CaseDirectory", "CaseLabels", "TestSupport", "Translations",
-            "WebPages",
-            "NIOCore",
+            "CaseClient", "CaseDesk", "CaseDirectory", "CaseLabels", "TestSupport", "TestTraits",
+            "Translations", "WebPages", "NIOCore",
         ]
     ),
-    suite("Tests/Modules/Cluster/RaftCoreTests", uses: ["Primitives", "RaftCore", "TestSupport"]),
+    suite(
+        "Tests/Modules/Cluster/RaftCoreTests",
+        uses: ["Primitives", "RaftCore", "TestSupport", "TestTraits"]
+    ),
     suite(
         "Tests/Modules/Cluster/ReplicaDriverTests",
-        uses: ["Primitives", "RaftCore", "ReplicaDriver"]
+        uses: ["Primitives", "RaftCore", "ReplicaDriver", "TestTraits"]
     ),
     suite(
         "Tests/Modules/Cluster/ReplicationLogTests",
-        uses: ["DiskSimulator", "Primitives", "RaftCore", "ReplicationLog"]
+        uses: ["DiskSimulator", "Primitives", "RaftCore", "ReplicationLog", "TestTraits"]
     ),
     suite(
         "Tests/Modules/Cluster/ShardRuntimeTests",
         uses: [
             "DiskSimulator", "Primitives", "RaftCore", "ReplicaDriver", "ReplicationLog",
-            "ShardRuntime", "TestSupport",
+            "ShardRuntime", "TestSupport", "TestTraits",
         ]
     ),
     suite(
         "Tests/Modules/Network/HTTP2TransportTests",
         uses: [
             "CNghttp2", "COpenSSL", "HTTP2Server", "HTTP2Transport", "Primitives", "TestSupport",
-            "NIOCore", "NIOEmbedded", "NIOPosix",
+            "TestTraits", "NIOCore", "NIOEmbedded", "NIOPosix",
         ]
     ),
     suite(
         "Tests/Modules/Network/RPCTests",
         uses: [
             "CNghttp2", "HTTP2Server", "HTTP2Transport", "Primitives", "RPC", "RPCServer",
-            "TestSupport", "NIOCore", "NIOPosix",
+            "TestSupport", "TestTraits", "NIOCore", "NIOPosix",
         ]
     ),
     suite(
@@ -310,7 +319,8 @@ let moduleTests = [
             "CaseAPI", "CaseDirectory", "CaseModel", "CaseServer", "CaseServices", "CaseStore",
             "DiskSimulator", "HTTP2Server", "HTTP2Transport", "Mail", "Primitives",
             "ProcessSupport", "RPC", "RPCServer", "RaftCore", "ReplicaStore", "ReplicationLog",
-            "ShardRuntime", "TestSupport", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
+            "ShardRuntime", "TestSupport", "TestTraits", "Logging", "NIOCore", "NIOPosix",
+            "ServiceLifecycle",
         ]
     ),
     suite(
@@ -318,12 +328,12 @@ let moduleTests = [
         uses: [
             "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices", "CaseStore",
             "Mail", "Primitives", "RPC", "RPCServer", "RaftCore", "ReplicaStore", "ShardRuntime",
-            "TestSupport",
+            "TestSupport", "TestTraits",
         ]
     ),
     suite(
         "Tests/Modules/Server/MailTests",
-        uses: ["CaseModel", "Mail", "Primitives", "TestSupport"],
+        uses: ["CaseModel", "Mail", "Primitives", "TestSupport", "TestTraits"],
         exclude: ["Mails"]
     ),
 ]
@@ -352,9 +362,8 @@ let simulation = [
         "Tests/Simulation/ClusterSimulatorTests",
         uses: [
             "CaseDirectory", "CaseModel", "CaseStore", "ClusterSimulator", "DirectorySupport",
-            "DiskSimulator", "HistoryChecker",
-            "Primitives", "RaftCore", "ReplicaStore", "ReplicationLog", "TestSupport", "GRDB",
-            "GRDBSQLite",
+            "DiskSimulator", "HistoryChecker", "Primitives", "RaftCore", "ReplicaStore",
+            "ReplicationLog", "TestSupport", "TestTraits", "GRDB", "GRDBSQLite",
         ]
     ),
 ]
@@ -395,8 +404,8 @@ let endToEnd = [
         name: "ProcessTests",
         uses: [
             "CaseAPI", "CaseClient", "CaseServer", "Primitives", "ProcessSupport", "RPC",
-            "ShardRuntime", "casebench", "casectl", "casenode", "casenode-control",
-            "NIOCore", "NIOPosix",
+            "ShardRuntime", "casebench", "casectl", "casenode", "casenode-control", "NIOCore",
+            "NIOPosix", "TestTraits",
         ],
         exclude: ["Python"]
     ),
@@ -431,18 +440,16 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
     }
 }
 
-// Deploy/Scripts/build-debug optimises the modules in which tests spend their time, and keeps their
-// assertions. Without that, half of the time goes into the standard library's generic code.
-if Context.environment["CASECLUSTER_OPTIMISE"] == "1" {
-    let busiest: Set = [
-        "CaseKnowledge", "CaseModel", "CaseStore", "DiskSimulator", "HTTP2Transport", "Mail",
-        "Primitives", "RPC", "RaftCore", "ReplicaDriver", "ReplicationLog", "ShardRuntime",
-        "CaseJSON", "Translations", "WebPages",
-    ]
-    for target in package.targets where busiest.contains(target.name) {
-        target.swiftSettings =
-            (target.swiftSettings ?? []) + [.unsafeFlags(["-O", "-assert-config", "Debug"])]
-    }
+// The debug build's flags are here, so that the demo, `swift build` and `swift test` share one
+// build. A module is optimised, with its assertions on, only if the tests save more time than the
+// compiler spends. Debug information costs a fifth of the time, so it needs CASECLUSTER_DEBUG_INFO=1.
+let optimised: Set = ["DiskSimulator", "Primitives"]
+for target in package.targets where target.type != .system && target.type != .plugin {
+    var flags =
+        Context.environment["CASECLUSTER_DEBUG_INFO"] == "1" ? [] : ["-Xfrontend", "-gnone"]
+    if optimised.contains(target.name) { flags += ["-O", "-assert-config", "Debug"] }
+    target.swiftSettings =
+        (target.swiftSettings ?? []) + [.unsafeFlags(flags, .when(configuration: .debug))]
 }
 
 // Deploy/Scripts/check lists test targets in this variable. The package then contains only those targets
