@@ -194,8 +194,8 @@ let programs = [
     program(
         "Sources/Programs/casectl",
         uses: [
-            "COpenSSL", "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "HTTP2Server",
-            "HTTP2Transport", "Primitives", "Translations", "ArgumentParser",
+            "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "Primitives", "Translations",
+            "ArgumentParser",
         ]
     ),
     program(
@@ -403,9 +403,10 @@ let endToEnd = [
         "Tests/EndToEnd/Process",
         name: "ProcessTests",
         uses: [
-            "CaseAPI", "CaseClient", "CaseServer", "Primitives", "ProcessSupport", "RPC",
-            "ShardRuntime", "casebench", "casectl", "casenode", "casenode-control", "NIOCore",
-            "NIOPosix", "TestTraits",
+            "CaseAPI", "CaseClient", "CaseServer", "HTTP2Server", "Primitives", "ProcessSupport",
+            "RPC",
+            "ShardRuntime", "casebench", "casectl", "casenode", "casenode-control",
+            "NIOCore", "NIOPosix",
         ],
         exclude: ["Python"]
     ),

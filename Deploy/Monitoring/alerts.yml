@@ -96,7 +96,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.file }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
-          description: Run casectl tls renew and copy the file to the node. It needs no restart.
+          description: Get a new certificate from its issuer, and copy it to the node. It needs no restart.
           runbook: Deploy/Guide/runbooks/expired-certificate.md
 
       - alert: CaseClusterCertificateExpired
@@ -105,7 +105,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.file }} on {{ $labels.instance }} has expired, so new connections fail."
-          description: Run casectl tls renew and copy the file to the node. Restart no node before that.
+          description: Get a new certificate from its issuer, and copy it to the node. Restart no node before that.
           runbook: Deploy/Guide/runbooks/expired-certificate.md
 
   - name: casecluster-capacity

@@ -109,8 +109,6 @@ KEYS = {
     "GroupStatus": "group leader? term commit_index applied_index checkpoint_index time next_due_at cases_by_status voters learners held",
     "Problem": "kind? subject? node? summary=@summary reason",
     "Night": "number boundary shards_done finished erase_after_years?",
-    "NodeProgressResponse": "alive done waits_for_third replacing? groups",
-    "GroupProgress": "group role wanted lag caught_up",
     "BackupStatus": """target=@target?.location? encrypted keep_ms=keep restorable_from restorable_until problems gap_from gap_until
         damaged_before verified_at drill_running=@isDrilling drill_cases=drill.cases drill_problem=drill.problem?
         drill_completed=drill.completed?""",

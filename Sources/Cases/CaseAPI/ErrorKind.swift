@@ -33,13 +33,11 @@ public enum ErrorKind: String, CaseIterable, Sendable {
 
     // Errors that concern the directory, settings and nodes.
     case directoryChanged = "directory-changed"
-    case idUsed = "id-used"
     case inUse = "in-use"
     case lastAdmin = "last-admin"
     case nightIncomplete = "night-incomplete"
     case nightRunning = "night-running"
     case noClockStep = "no-clock-step"
-    case noPeers = "no-peers"
     case readOnly = "read-only"
     case unfitChange = "unfit-change"
     case version

@@ -67,7 +67,7 @@ extension LogError: CustomStringConvertible {
         switch self {
         case .corrupted(let file, let offset, let reason):
             "\(file) is damaged at offset \(offset): \(reason). Nothing was cut away. The node must not "
-                + "start with this log again: put a new one in its place (casectl node replace)"
+                + "start with this log again: move its data directory aside, and it joins as a new node"
         case .diskFull(let file): "\(file): no space is left on the disk"
         case .io(let operation, let number, let file):
             "\(file): \(operation) failed: \(String(cString: strerror(number)))"
@@ -77,7 +77,7 @@ extension LogError: CustomStringConvertible {
         case .locked(let file): "\(file): another process has this log open"
         case .missing(let directory):
             "the log in \(directory) is missing, and this node had one. It must not start without what it "
-                + "promised: put a new one in its place (casectl node replace)"
+                + "promised: move its data directory aside, and it joins as a new node"
         case .poisoned(let error): "the log was stopped by an earlier failure: \(error)"
         case .closed(let directory): "\(directory): the log is closed"
         case .recordTooLarge(let group, let bytes, let max):

@@ -65,7 +65,6 @@ struct Casectl: AsyncParsableCommand {
                 name: "Cluster",
                 subcommands: [
                     ClusterCommand.self, BackupCommand.self, NodeCommand.self, ClockCommand.self,
-                    TLSCommand.self,
                 ]
             ),
         ]

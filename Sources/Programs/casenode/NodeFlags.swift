@@ -26,18 +26,8 @@ struct NodeFlags: ParsableArguments {
     @Option(help: NodeFlags.help("peers")) var peers: String?
     @Option(help: NodeFlags.help("cluster-secret-file")) var clusterSecretFile: String?
     @Flag(help: NodeFlags.help("bootstrap")) var bootstrap = false
-    @Option(help: NodeFlags.help("node-id")) var nodeId: String?
-    @Option(help: NodeFlags.help("initial-members")) var initialMembers: String?
-    @Option(help: NodeFlags.help("join")) var join: String?
-    @Option(help: NodeFlags.help("cluster-id")) var clusterId: String?
-    @Option(help: NodeFlags.help("cluster-token")) var clusterToken: String?
     @Option(help: NodeFlags.help("peer-listen-host")) var peerListenHost: String?
-    @Option(help: NodeFlags.help("peer-listen-port")) var peerListenPort: String?
     @Option(help: NodeFlags.help("advertise")) var advertise: String?
-    @Option(help: NodeFlags.help("peer-certificate")) var peerCertificate: String?
-    @Option(help: NodeFlags.help("peer-key")) var peerKey: String?
-    @Option(help: NodeFlags.help("peer-roots")) var peerRoots: String?
-    @Option(help: NodeFlags.help("peer-secret-file")) var peerSecretFile: String?
     @Option(help: NodeFlags.help("admin-token-file")) var adminTokenFile: String?
     @Option(help: NodeFlags.help("cluster-version-max")) var clusterVersionMax: String?
     @Option(help: NodeFlags.help("log-segment-bytes")) var logSegmentBytes: String?

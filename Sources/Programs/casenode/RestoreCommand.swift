@@ -16,9 +16,9 @@ struct RestoreCommand: AsyncParsableCommand {
         abstract: "Makes this node a member of a new cluster, with the data of a backup.",
         discussion: """
             Give it --data-directory and the other options, environment or --config with which the \
-            node will run. Run it on one node: empty nodes with --peers then join it. (With \
-            --initial-members, run it on each member with the same --at.) The new cluster reads no mailbox, fires no timer and \
-            sends no mail until "casectl cluster open". The backup is only read.
+            node will run. Run it on one node: empty nodes with --peers then join it. The new \
+            cluster reads no mailbox, fires no timer and sends no mail until "casectl cluster \
+            open". The backup is only read.
 
             The rescue file names the backup, and has its keys. Arguments, and AWS_ACCESS_KEY_ID, \
             AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, go before it.
@@ -73,9 +73,7 @@ struct RestoreCommand: AsyncParsableCommand {
         guard target != nil || rescueFile != nil else {
             throw ValidationError("name the backup, or give --rescue-file")
         }
-        if readOnly,
-            replace || options.peers != nil || options.initialMembers != nil || options.join != nil
-        {
+        if readOnly, replace || options.peers != nil {
             throw ValidationError("--read-only makes a single node in an empty directory")
         }
     }
@@ -125,7 +123,7 @@ struct RestoreCommand: AsyncParsableCommand {
     }
 
     private func restore(_ configuration: NodeConfiguration) throws {
-        let time = try time(members: configuration.initialMembers.count)
+        let time = try time()
         // Fail on a mistyped target or key before the data directory is touched.
         let rescue = try rescue()
         let backup = try backup(rescue.backup)
@@ -207,18 +205,12 @@ struct RestoreCommand: AsyncParsableCommand {
         return backup
     }
 
-    private func time(members: Int) throws -> Timestamp? {
+    private func time() throws -> Timestamp? {
         guard let at else { return nil }
         func stamp(_ date: Date) -> Timestamp {
             Timestamp(rawValue: Int64((date.timeIntervalSince1970 * 1_000).rounded()))
         }
-        if let age = TimeSpan(at) {
-            guard members > 1 else { return stamp(.now) - age }
-            throw ConfigurationError(
-                option: "at",
-                reason: "all members need the same time: write \(stamp(.now) - age)"
-            )
-        }
+        if let age = TimeSpan(at) { return stamp(.now) - age }
         // The parser would turn February 30 into March 2, so check the day on its own.
         let day = Date.ISO8601FormatStyle().year().month().day()
         guard
@@ -289,12 +281,8 @@ extension RestoreReport {
     fileprivate var cases: UInt64 { shards.reduce(0) { $0 + $1.cases } }
 
     fileprivate var advice: [String] {
-        let others =
-            nodes.count > 1
-            ? "Restore all of the nodes \(nodes.map(String.init).joined(separator: ", ")): each must print the cluster \(cluster)."
-            : "This node is the whole new cluster. Don't repeat the command on other nodes: start them with empty data directories and --peers, and they join it."
         let steps = [
-            others,
+            "This node is the whole new cluster. Don't repeat the command on other nodes: start them with empty data directories and --peers, and they join it.",
             "Start the node\(versionRaised ? " with this program: the data's cluster version was raised" : ""). It writes a new admin token to \(adminToken).",
             tokensEnded ? "Give staff and programs new tokens: their old ones have ended." : nil,
             mailboxesToSignIn.isEmpty

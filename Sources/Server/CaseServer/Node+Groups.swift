@@ -14,7 +14,7 @@ extension Node {
     ) async throws -> ReplicaHost<SystemMachine> {
         let parts = factory.parts
         do {
-            let founders = parts.configuration.initialMembers.map(\.id)
+            let founders = parts.configuration.founders.map(\.id)
             let alone = parts.directory.isJoiner ? [] : [parts.directory.nodeID]
             let system = try factory.system(
                 parts.systemMachine,
@@ -29,12 +29,7 @@ extension Node {
                 Backlog().keepUnshipped(in: [system], nil)
             }
             system.start()
-            try await ClusterBootstrap(
-                parts: parts,
-                system: system,
-                ownPeerAddress: network?.ownAddress
-            )
-            .run()
+            try await ClusterBootstrap(parts: parts, system: system).run()
             return system
         } catch {
             await network?.stop()

@@ -62,9 +62,9 @@ package final class Node: Service, Sendable {
     private let parts: NodeAssembly
     private let network: PeerNetwork?
     private let admission: Admission?
-    private let registration: Task<Void, Never>?
+    private let registration: Task<Void, Never>
     private let recovery: Task<Void, Never>
-    private let clocks: ClockExchange?
+    private let clocks: ClockExchange
     private let replicaManager: ReplicaManager<ReplicaFactory, SystemMachine>
     private let reconciler: MembershipReconciler<ShardMachine, SystemMachine>
     private let removal: Removal
@@ -83,8 +83,8 @@ package final class Node: Service, Sendable {
     ///   - logFiles: the file system for the replication log. Tests can replace it.
     ///   - logger: the node's logger. It receives only ids, never case content.
     /// - Returns: the listening node.
-    /// - Throws: typed errors that say what to do. A directory that belongs to another node or
-    ///   cluster, or has a newer format, is left unchanged.
+    /// - Throws: typed errors that say what to do. A directory that has unrelated files or a newer
+    ///   format is left unchanged.
     package static func start(
         _ configuration: NodeConfiguration,
         logFiles: any LogFileSystem = POSIXFileSystem(),
@@ -122,25 +122,12 @@ package final class Node: Service, Sendable {
     private static func openDirectory(
         _ configuration: NodeConfiguration
     ) throws(DataDirectoryError) -> (DataDirectory, NodeConfiguration) {
-        var configuration = configuration
-        let node = configuration.nodeID > 0 ? NodeID(UInt64(configuration.nodeID)) : nil
-        let cluster = configuration.expectedCluster
         let directory = try DataDirectory(
             path: configuration.dataDirectory,
-            newNodeID: node ?? NodeID(1),
-            newClusterID: cluster ?? ServiceContext.randomBytes(16),
-            joins: !configuration.join.isEmpty,
-            expectedNode: node,
-            expectedCluster: cluster
+            newNodeID: NodeID(1),
+            newClusterID: ServiceContext.randomBytes(ClusterFounding.idBytes)
         )
         try directory.requireNoUnfinishedRestore()
-        if directory.origin == .alone, cluster != directory.clusterID {
-            // A restore made this node the only member of a new cluster. Ignore the old cluster's
-            // members, which are still listed in the options.
-            (configuration.initialMembers, configuration.join) = (
-                configuration.ownMember.map { [$0] } ?? [], []
-            )
-        }
         return (directory, configuration)
     }
 
@@ -264,26 +251,22 @@ package final class Node: Service, Sendable {
         localCalls = LocalCalls(router: router, observer: parts.calls)
         server = try await RPCServer.start(listening, router: router, group: group)
         address = "\(configuration.listenHost):\(server.port)"
-        registration = network?.register(
-            context,
-            clientAddress: parts.clientAddress,
-            publicKey: admission?.publicKey ?? []
-        )
+        registration = Task { [context] in
+            await Registration.run(parts, context, publicKey: admission?.publicKey)
+        }
         if let network { admission?.serve(context, network.links) }
         let served = context
         recovery = Task { await AdminTokenRecovery.finish(parts, served.system) }
-        clocks = calls.map {
-            ClockExchange(
-                node: served.node,
-                peers: $0,
-                system: served.system.machine,
-                clock: served.clock,
-                transferTargets: parts.transferTargets,
-                logger: parts.logger,
-                handOver: served.handOver
-            )
-        }
-        clocks?.start(on: group.next())
+        clocks = ClockExchange(
+            node: served.node,
+            peers: peers,
+            system: served.system.machine,
+            clock: served.clock,
+            transferTargets: parts.transferTargets,
+            logger: parts.logger,
+            handOver: served.handOver
+        )
+        clocks.start(on: group.next())
         parts.certificates.start(on: group.next(), files: parts.readers)
         coordinator.start()
         reconciler = MembershipReconciler(
@@ -374,7 +357,7 @@ package final class Node: Service, Sendable {
         health.shutDown()
         coordinator.stop()
         reconciler.stop()
-        registration?.cancel()
+        registration.cancel()
         recovery.cancel()
         work.cancel()
         // Transfer leadership first, while still serving calls. A node that leads no group can stop
@@ -382,7 +365,7 @@ package final class Node: Service, Sendable {
         if handsOver { await LeadershipDrain(context: context).run(parts.logger) }
         await admission?.stop()
         await work.value
-        clocks?.stop()
+        clocks.stop()
         parts.certificates.stop()
         features.endWatches()
         await server.drain(within: .seconds(Self.drainSeconds))

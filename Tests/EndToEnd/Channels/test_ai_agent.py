@@ -206,7 +206,7 @@ def test_no_injection_or_model_gets_a_word_to_a_customer(centre, relay, count):
 
 @pytest.mark.parametrize("deaths", [pytest.param(1, marks=pytest.mark.long), pytest.param(2, marks=pytest.mark.release)])
 def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, protocol, relay, deaths):
-    cluster.start(NODES, "--shards", "3", "--initial-members", cluster.members())
+    cluster.start(NODES, "--shards", "3", *cluster.peers())
     centre = Centre(cluster, protocol, relay, NODES)
     until("all nodes are members", lambda: None not in cluster.versions()[1])
 
@@ -223,7 +223,7 @@ def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, pro
             made[-60].result()
             cluster.stop(victim, signal.SIGKILL)
             concurrent.futures.wait(made)
-            cluster.start([victim])
+            cluster.start([victim], *cluster.peers())
             until("the node is back", lambda: None not in cluster.versions()[1])
     cases = [future.result() for future in made]
     assert len({case for _, case in cases}) == 100 * deaths

@@ -26,7 +26,7 @@ def staff(cluster):
 @pytest.mark.long
 def test_all_orders_sent_twice_across_a_kill_give_the_same_case():
     with Cluster() as cluster, concurrent.futures.ThreadPoolExecutor(4) as pool:
-        cluster.start(NODES, "--shards", "2", "--initial-members", cluster.members())
+        cluster.start(NODES, "--shards", "2", *cluster.peers())
         staff(cluster)
         # The recording is short, because a node refuses a large one while it can't check the token.
         token, sound, alive = cluster.token_file("pbx").read_text().strip(), tone(1)[:2_000], list(NODES)

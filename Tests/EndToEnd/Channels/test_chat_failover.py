@@ -48,7 +48,7 @@ WRITE = """async ([texts, seconds]) => {
 @pytest.fixture
 def balancer(cluster):
     """Three nodes behind HAProxy. Returns its port for browsers."""
-    cluster.start(NODES, "--shards", "3", "--initial-members", cluster.members())
+    cluster.start(NODES, "--shards", "3", *cluster.peers())
     text = re.search("```haproxy\n(.*?)```", (ROOT / "Deploy/Guide/operations/load-balancers.md").read_text(), re.S)[1]
     text = re.sub(r"case(\d):74(\d0) port 7490",
                   lambda found: f"{cluster.address(int(found[1]), int(found[2]))} port {cluster.port + OPERATIONS + int(found[1])}", text)
@@ -78,7 +78,7 @@ def kill_in_turn(cluster, done):
         due = time.monotonic() + KILL_SECONDS
         cluster.stop(node, signal.SIGKILL)
         time.sleep(KILL_SECONDS / 3)
-        cluster.start([node])
+        cluster.start([node], *cluster.peers())
         until(f"node {node} is back", lambda: is_ready(cluster, node))  # noqa: B023
         if done.wait(due - time.monotonic()):
             return kills + 1

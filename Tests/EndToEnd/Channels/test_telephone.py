@@ -177,7 +177,7 @@ def test_the_settings_page_makes_a_url_and_lists_its_events(node, browser, sampl
 
 @pytest.mark.long
 def test_events_wait_in_memory_until_the_cluster_has_a_quorum(cluster):
-    options = ("--shards", "2", "--initial-members", cluster.members())
+    options = ("--shards", "2", *cluster.peers())
     cluster.start(NODES, *options)
     until("the admin's token", lambda: list(cluster.work.glob("data-*/admin.token")))
     cluster.add("phone-system", "--role", "intake")

@@ -217,7 +217,7 @@ def secrets(relay, name):
 
 @pytest.mark.long
 def test_links_and_their_limits_hold_on_every_node(cluster, relay):
-    cluster.start(NODES, "--shards", "2", "--initial-members", cluster.members())
+    cluster.start(NODES, "--shards", "2", *cluster.peers())
     assert len({re.search(r"/setup#\S+", cluster.log(node))[0] for node in NODES}) == 1
     send_through(cluster, relay)
     visitor = Visitor(cluster)

@@ -111,7 +111,7 @@ def test_strangers_have_limits_on_unread_responses_and_unpacked_bytes(cluster, a
 
 @pytest.mark.short
 def test_a_forbidden_change_reaches_no_log_through_any_node(cluster):
-    cluster.start(NODES, "--shards", "1", "--initial-members", cluster.members())
+    cluster.start(NODES, "--shards", "1", *cluster.peers())
     cluster.ctl("admin", "requester", "add", "ann")
     cluster.issue("ann")
     for node in NODES:

@@ -169,7 +169,7 @@ def test_no_event_is_lost_or_overtaken_while_coordinators_are_killed(cluster, co
     def megabytes():
         return int(re.search(r"RssAnon:\s*(\d+)", pathlib.Path(f"/proc/{cluster.processes[coordinator()].pid}/status").read_text())[1]) >> 10
 
-    options, writers, written, kills = ["--initial-members", cluster.members(), "--shards", "16" if count > 1_000 else "4"], 4, set(), 0
+    options, writers, written, kills = [*cluster.peers(), "--shards", "16" if count > 1_000 else "4"], 4, set(), 0
     cluster.start(NODES, *options)
     cluster.add("sam", "--role", "supervisor")
     receiver, dead = Receiver(cluster, "crm"), socket.create_server(("127.0.0.1", 0))

@@ -56,7 +56,7 @@ def in_the_terminal(cluster, listed):
 @pytest.mark.timeout(1_800)
 @pytest.mark.parametrize("answer", [at_the_desk, in_the_terminal])
 def test_each_of_500_customers_gets_one_email_while_nodes_are_killed(cluster, answer, count=500):
-    options = ["--shards", "6", "--initial-members", cluster.members()]
+    options = ["--shards", "6", *cluster.peers()]
     cluster.call_seconds = PATIENCE
     cluster.work.chmod(0o755)  # Exim delivers as another user.
     cluster.start(NODES, *options)

@@ -26,7 +26,7 @@ PATIENCE = 300  # timeout in seconds; a relay that was down is retried after 5, 
 
 
 def launch(cluster, node):
-    cluster.launch(node, "--initial-members", cluster.members(), "--shards", "8", "--console-listen-port", "off")
+    cluster.launch(node, *cluster.peers(), "--shards", "8", "--console-listen-port", "off")
 
 
 class Desk:

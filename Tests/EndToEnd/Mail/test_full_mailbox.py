@@ -38,7 +38,7 @@ def test_each_email_becomes_exactly_one_case_or_comment(post, cluster, mails, me
     # Dovecot drops the connection over a message that it can't read. That must not hold up the mail behind it.
     post.put("help", -1, b"Subject: unreadable\n\nHello\n")
     min(post.files("help")).chmod(0)
-    options = ["--initial-members", cluster.members()]
+    options = cluster.peers()
     cluster.start(NODES, *options)
     cluster.add("sara", "--role", "supervisor")
     began = time.monotonic()

@@ -24,7 +24,7 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
 
     def start(*which):
         clock = [*cluster.shifted(), "env", "-u", "FAKETIME", f"FAKETIME_TIMESTAMP_FILE={shift}", "FAKETIME_NO_CACHE=1"]
-        members = ["--initial-members", cluster.members()] if len(nodes) > 1 else []
+        members = cluster.peers() if len(nodes) > 1 else []
         cluster.start(which, "--shards", "2", *members, program=[*clock, *CASENODE])
 
     def ctl(who, *words, **options):

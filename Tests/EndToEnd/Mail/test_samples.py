@@ -8,7 +8,7 @@ FORGED = "From: Ann Berg <ann.berg@example.com>\nTo: help@example.com\nSubject: 
 
 @pytest.mark.long
 def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
-    cluster.start(NODES, "--shards", "3", "--initial-members", cluster.members())
+    cluster.start(NODES, "--shards", "3", *cluster.peers())
     cluster.add("mia", "--role", "supervisor", "--team", "default")
     cluster.add("eva", "--team", "default")
     cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com")

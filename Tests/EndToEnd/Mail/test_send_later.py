@@ -15,7 +15,7 @@ SHARDS = 3
 class Desk:
     def __init__(self, cluster, post):
         self.cluster, self.post, self.count = cluster, post, 0
-        self.options = ["--shards", str(SHARDS), "--initial-members", cluster.members(), "--console-listen-port", "off"]
+        self.options = ["--shards", str(SHARDS), *cluster.peers(), "--console-listen-port", "off"]
         cluster.start(NODES, *self.options)
         cluster.add("sara", "--role", "supervisor")
         cluster.ctl("admin", "mailbox", "add", "help@example.com", *SERVERS, "--password-file", "-", text=PASSWORD)

@@ -5,18 +5,14 @@ import shutil
 import signal
 import socket
 
-import grpc
 import pytest
 
-from cluster import BIN, CASENODE, NODES, PEER, Cluster, contents, until
+from cluster import CASENODE, NODES, PEER, Cluster, contents, until
 
 
 class Peers(Cluster):
     def protection(self, node):
         return ["--plaintext", "--shards", "4", "--peers", self.servers(), "--cluster-secret-file", "secret"]
-
-    def identity(self, node):
-        return []
 
     def says(self, node, words):
         until(f"node {node} says: {words}", lambda: words in self.log(node))
@@ -29,15 +25,6 @@ class Peers(Cluster):
 def peers():
     with Peers() as peers:
         yield peers
-
-
-def refusal(peers, certificate):
-    """Calls node 1's peer port with a certificate and an empty request."""
-    files = [contents(peers.work / name) for name in ("data-1/tls/ca.pem", f"{certificate}.key", f"{certificate}.pem")]
-    with grpc.secure_channel(peers.address(1, PEER), grpc.ssl_channel_credentials(*files), [("grpc.ssl_target_name_override", "node-1.casecluster")]) as line:
-        with pytest.raises(grpc.RpcError) as caught:
-            line.unary_unary("/casecluster.v1.Peer/Look")(b"", timeout=30)
-    return caught.value.details()
 
 
 @pytest.mark.short
@@ -68,9 +55,6 @@ def test_a_cluster_is_founded_grows_and_shrinks(peers):
 
     peers.ctl("admin", "node", "decommission", peers.address(4), nodes=[4])
     assert peers.processes[4].wait(60) == 77 and peers.voters() == {1, 2, 3}
-    assert "was removed" in refusal(peers, "data-4/tls/peer")
-    peers.run(f"{BIN}/casectl", "tls", "node", "--directory", "data-4/tls", "--id", "2")
-    assert "key is not node 2's" in refusal(peers, "data-4/tls/node-2")
     shutil.rmtree(peers.work / "data-4")
     peers.launch(4)
     peers.says(4, "was decommissioned")

@@ -45,10 +45,6 @@ def fill_disk(rig, node, share_left):
         file.write(bytes(disk.free - int(disk.total * share_left)))
 
 
-def age_certificate(rig, node, days_left):
-    rig.run(*rig.shifted(days_left - 365), f"{BIN}/casectl", "tls", "renew", "--directory", "tls", "--id", node, "--days", 365)
-
-
 @raises(None)
 def healthy(rig, post, node):
     def work():
@@ -122,12 +118,12 @@ def clock_off(rig, post, node):
 
 @raises("CertificateExpiring")
 def certificate_expiring(rig, post, node):
-    age_certificate(rig, node, 10)
+    rig.certify(f"node-{node}", 10)
 
 
 @raises("CertificateExpired")
 def certificate_expired(rig, post, node):
-    age_certificate(rig, node, 20 / 86_400)
+    rig.certify(f"node-{node}", 20 / 86_400)
 
 
 @raises("DiskNearlyFull")

@@ -47,7 +47,7 @@ def test_no_request_fails_after_a_drain_a_stop_or_a_kill(rig, name):
         return {json.loads(call(rig, "cluster", "status"))["node_id"] for _ in range(6)}
 
     rig.options = ["--console-listen-host", "0.0.0.0", "--log-segment-bytes", str(32 << 20)]
-    rig.found("localhost,127.0.0.1,help.example.com")
+    rig.found()
     start_balancer(rig, name)
     signed_in = desk(rig, "POST", "/signin", f"token={(rig.work / 'sara.token').read_text().strip()}")
     cookie, home = signed_in.headers["Set-Cookie"].split(";")[0], signed_in.headers["Location"]

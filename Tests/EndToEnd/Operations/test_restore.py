@@ -89,7 +89,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     def await_cases(count):
         until(f"{count} cases", lambda: len(written) >= count or any(writer.done() and writer.result() for writer in writers), 60 + count / 10)
 
-    options = ["--shards", shards, "--initial-members", cluster.members()]
+    options = ["--shards", shards, *cluster.peers()]
     cluster.start(NODES, *options)
     cluster.add("sara", "--role", "supervisor")
     cluster.ctl("admin", "queue", "add", "mail", "--team", "default", "--acknowledge")
@@ -157,11 +157,11 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     post.send(letter("Meanwhile", "While nothing ran.", "ann"))
 
     began = time.time()
-    reports = list(pool.map(lambda node: cluster.offline(
-        node, "restore", place, "--at", stamp(second), "--key-file", "backup.key", "--secret-keys", "secret.keys", *options), NODES))
-    assert len({report["cluster"] for report in reports}) == 1 and reports[0]["erased_again"] == 1, reports
+    report = cluster.offline(1, "restore", place, "--at", stamp(second), "--key-file", "backup.key", "--secret-keys", "secret.keys", *options)
+    assert report["erased_again"] == 1, report
     cluster.start(NODES, *options)
-    until("a new admin token", lambda: list(cluster.work.glob("data-*/admin.token")))
+    until("a new admin token", (cluster.work / "data-1/admin.token").exists)
+    until("three voters", lambda: all(len(group["voters"]) == 3 for group in cluster.ctl("admin", "cluster", "status")[0]["groups"]))
     cluster.refuses("known and not expired", "sara", "case", "list")
     cluster.token_file("sara").unlink()
     cluster.issue("sara")

@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from cluster import BIN, NODES, PEER, contents, until
+from cluster import BIN, NODES, contents, until
 
 SECONDS = 4
 # The load grows with the cluster. A fixed one would only make the batches smaller.
@@ -49,9 +49,7 @@ def cost(cluster, *workload):
 def grow(cluster, count, shards):
     """Adds nodes, and waits until each has its share of replicas and leaders."""
     for node in range(len(cluster.processes) + 1, count + 1):
-        entry = cluster.ctl("admin", "node", "join", "--id", str(node), "--peer-address", cluster.address(node, PEER), "--no-wait")[0]
-        cluster.launch(node, "--join", entry["join"], "--cluster-id", entry["cluster_id"], "--console-listen-port", "off")
-        cluster.await_node(node)
+        cluster.start([node], *cluster.peers(), "--console-listen-port", "off")
 
     def is_even():
         groups = cluster.ctl("admin", "cluster", "status")[0]["groups"][1:]
@@ -66,7 +64,7 @@ def grow(cluster, count, shards):
 @pytest.mark.timeout(1_800)
 @pytest.mark.parametrize("shards", [16, 64, 256])
 def test_added_nodes_take_their_share_of_the_writes(cluster, shards):
-    cluster.start(NODES, "--shards", str(shards), "--initial-members", cluster.members(), "--console-listen-port", "off")
+    cluster.start(NODES, "--shards", str(shards), *cluster.peers(), "--console-listen-port", "off")
     print("\n| shards | nodes | a write, all nodes | a write, busiest node | a list, all nodes | an idle node |")
     for count in (3, 6, 9):
         grow(cluster, count, shards)

@@ -50,7 +50,7 @@ def load(cluster, solved):
 @pytest.mark.short
 def test_no_client_sees_an_upgrade_or_a_rollback(cluster):
     solved = []
-    options = ["--shards", "3", "--initial-members", cluster.members()]
+    options = ["--shards", "3", *cluster.peers()]
 
     def restart(node, program, version):
         with load(cluster, solved):

@@ -58,6 +58,28 @@ extension ListRequest {
     }
 }
 
+extension StatusResponse {
+    /// Whether exactly these three or five nodes are members, and each votes in the system group and
+    /// in its share of the shards.
+    package func isSettled(on ids: [UInt64]) -> Bool {
+        let shards = groups.dropFirst()
+        let shares = ids.map { id in shards.count { $0.voters.contains(id) } }
+        return nodes.map(\.nodeID) == ids.sorted() && groups.first?.voters == ids.sorted()
+            && groups.allSatisfy { $0.learners.isEmpty && $0.voters.allSatisfy(ids.contains) }
+            && shards.allSatisfy { $0.voters.count == 3 }
+            && (shares.max() ?? 0) - (shares.min() ?? 0) <= 1
+    }
+
+    /// Two nodes that have no shard in common.
+    package var nodesApart: [UInt64]? {
+        let ids = nodes.map(\.nodeID)
+        let pairs = ids.flatMap { first in ids.filter { $0 > first }.map { [first, $0] } }
+        return pairs.first { pair in
+            !groups.dropFirst().contains { pair.allSatisfy($0.voters.contains) }
+        }
+    }
+}
+
 /// The nodes that a test picks by what they do.
 package struct NodeRoles: Sendable {
     package let leaderOfMost: UInt64

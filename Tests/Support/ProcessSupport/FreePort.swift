@@ -13,9 +13,8 @@ private let handedOut = Mutex<Set<Int>>([])
 package func freePort() -> Int {
     for _ in candidates {
         let port = Int.random(in: candidates)
-        // By default, a single node listens for peers on port + 10, and every node serves its
-        // operations endpoint on port + 90.
-        let all = [port, port + 10, port + 90]
+        // A node derives its ports for peers, admission and operations from its client port.
+        let all = [port, port + 10, port + 20, port + 90]
         let areNew = handedOut.withLock { handedOut in
             guard handedOut.isDisjoint(with: all) else { return false }
             handedOut.formUnion(all)

@@ -11,7 +11,7 @@ package enum Interposer {
     /// Compilation failed.
     package struct NotBuilt: Error, CustomStringConvertible {
         let name: String
-        package var description: String { "gcc could not build the interposer \(name)" }
+        package var description: String { "clang could not build the interposer \(name)" }
     }
 
     /// Builds `Tests/Chaos/Interposer/<name>.c`.
@@ -20,7 +20,7 @@ package enum Interposer {
         let source = Checkout.path("Tests/Chaos/Interposer/\(name).c")
         let library = directory.path + "/lib\(name).so"
         let words = ["-shared", "-fPIC", "-O2", "-o", library, source, "-ldl", "-lpthread"]
-        guard try ChildProcess.run(.init("gcc", words)) == 0 else { throw NotBuilt(name: name) }
+        guard try ChildProcess.run(.init("clang", words)) == 0 else { throw NotBuilt(name: name) }
         return Library(directory: directory, path: library)
     }
 }

@@ -112,19 +112,14 @@ package final class NodeProcess: Sendable {
 
     /// The token of the first admin.
     package var adminToken: String {
-        get throws { try Self.adminToken(in: [options.dataDirectory]) }
+        get throws { try Self.adminToken(in: options.dataDirectory) }
     }
 
-    /// The first admin's token, stored by the node that bootstrapped the cluster.
-    package static func adminToken(in dataDirectories: [String]) throws -> String {
-        let found = dataDirectories.map { $0 + "/admin.token" }
-            .filter { FileManager.default.fileExists(atPath: $0) }
-        guard found.count == 1 else { throw TokenFiles(paths: found) }
-        return try String(contentsOfFile: found[0], encoding: .utf8)
+    /// The first admin's token, which every node of a cluster stores.
+    package static func adminToken(in dataDirectory: String) throws -> String {
+        try String(contentsOfFile: dataDirectory + "/admin.token", encoding: .utf8)
             .trimmingCharacters(in: .whitespacesAndNewlines)
     }
-
-    private struct TokenFiles: Error { let paths: [String] }
 
     /// A new client with the first admin's token.
     package func admin() throws -> CaseClient { try client(token: adminToken) }

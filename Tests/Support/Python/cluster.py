@@ -85,7 +85,7 @@ def reserve_ports():
 
 
 class Cluster:
-    """Nodes without TLS in a temporary directory. The end of the `with` block kills them."""
+    """Nodes in a temporary directory, whose clients use no TLS. The end of the `with` block kills them."""
     trust = ["--plaintext"]
     call_seconds = 30
 
@@ -93,10 +93,7 @@ class Cluster:
         self.port, self.processes, self.log_starts = port or reserve_ports(), {}, {}
 
     def protection(self, node):
-        return ["--plaintext", "--peer-secret-file", "secret"]
-
-    def identity(self, node):
-        return ["--node-id", str(node), "--peer-listen-port", str(self.port + PEER + node)]
+        return ["--plaintext"]
 
     def __enter__(self):
         self.work = pathlib.Path(tempfile.mkdtemp(prefix="casecluster."))
@@ -115,8 +112,9 @@ class Cluster:
     def address(self, node, offset=0):
         return f"127.0.0.1:{self.port + offset + node}"
 
-    def members(self):
-        return ",".join(f"{node}={self.address(node, PEER)}" for node in NODES)
+    def peers(self):
+        """The options with which nodes 1 to 3 found a cluster, and further nodes join it."""
+        return ["--peers", self.servers(), "--cluster-secret-file", "secret", "--bootstrap"]
 
     def run(self, *words):
         return subprocess.check_output([str(word) for word in words], cwd=self.work, text=True)
@@ -134,7 +132,7 @@ class Cluster:
         with open(self.work / f"{node}.log", "ab") as log:
             self.log_starts[node] = log.tell()
             self.processes[node] = subprocess.Popen(
-                [*program, *self.protection(node), "--data-directory", f"data-{node}", *self.identity(node),
+                [*program, *self.protection(node), "--data-directory", f"data-{node}",
                  "--listen-port", str(self.port + node), *options], cwd=self.work, stdout=log, stderr=log)
 
     def start(self, nodes, *options, program=CASENODE):
@@ -186,8 +184,7 @@ class Cluster:
     def offline(self, node, *words):
         """Runs a subcommand of casenode on a stopped node's directory, and returns its report."""
         done = subprocess.run(
-            [*CASENODE, *words, "--peer-secret-file", "secret", "--data-directory", f"data-{node}",
-             "--node-id", str(node), "--output", "json"], cwd=self.work, capture_output=True, text=True)
+            [*CASENODE, *words, "--data-directory", f"data-{node}", "--output", "json"], cwd=self.work, capture_output=True, text=True)
         if done.returncode:
             raise Refused(done.stderr)
         return json.loads(done.stdout)

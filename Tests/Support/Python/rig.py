@@ -1,11 +1,11 @@
-"""Three nodes with certificates, as an operator runs them."""
+"""Three nodes with an operator's certificates for their clients."""
 import os
 import re
 import sys
 import urllib.error
 import urllib.request
 
-from cluster import BIN, CASENODE, NODES, OPERATIONS, ROOT, Cluster, run_script, until
+from cluster import CASENODE, NODES, OPERATIONS, ROOT, Cluster, run_script, until
 
 MONITORING = ROOT / "Deploy/Monitoring"
 ISOLATED = ["unshare", "--net", "--pid", "--mount-proc", "--kill-child", "sh", "-c",
@@ -33,16 +33,27 @@ class Rig(Cluster):
     options = ()
 
     def protection(self, node):
-        return ["--certificate", f"tls/node-{node}.pem", "--key", f"tls/node-{node}.key", "--peer-roots", "tls/ca.pem"]
+        return ["--certificate", f"tls/node-{node}.pem", "--key", f"tls/node-{node}.key"]
 
     def localised(self, text):
         """Replaces the addresses of the pages, such as case2:7400, with those of these nodes."""
         return re.sub(r"case(\d):74(\d0)", lambda found: self.address(int(found[1]), int(found[2])), text)
 
-    def found(self, hosts="localhost,127.0.0.1"):
-        self.run(f"{BIN}/casectl", "tls", "init", "--directory", "tls")
-        for node in NODES:
-            self.run(f"{BIN}/casectl", "tls", "node", "--directory", "tls", "--id", node, "--hosts", hosts)
+    def certify(self, name, days_left=800):
+        """Issues or renews a certificate in the folder tls. The one named ca signs the others."""
+        key, new = self.work / f"tls/{name}.key", self.work / f"tls/{name}.new"
+        if not key.exists():
+            key.parent.mkdir(exist_ok=True)
+            self.run("openssl", "ecparam", "-genkey", "-noout", "-name", "prime256v1", "-out", key)
+        kind = ["-addext", "keyUsage=keyCertSign"] if name == "ca" else [
+            "-CA", "tls/ca.pem", "-CAkey", "tls/ca.key", "-addext", "basicConstraints=CA:FALSE",
+            "-addext", "subjectAltName=DNS:localhost,DNS:help.example.com,IP:127.0.0.1"]
+        self.run(*self.shifted(days_left - 825), "openssl", "req", "-x509", "-key", key, "-subj", f"/CN={name}", "-days", 825, "-out", new, *kind)
+        new.replace(new.with_suffix(".pem"))
+
+    def found(self):
+        for name in ("ca", *(f"node-{node}" for node in NODES)):
+            self.certify(name)
         self.restart(*NODES)
         self.await_ready()
         self.add("sara", "--role", "supervisor")
@@ -50,7 +61,7 @@ class Rig(Cluster):
     def restart(self, *nodes, under=()):
         for node in self.processes.keys() & nodes:
             self.stop(node)
-        self.start(nodes, "--shards", "3", "--log-segment-bytes", str(4 << 20), "--initial-members", self.members(),
+        self.start(nodes, "--shards", "3", "--log-segment-bytes", str(4 << 20), *self.peers(),
                    *self.options, program=[*under, *CASENODE])
 
     def probe(self, node, path):

@@ -19,21 +19,9 @@ package final class TemporaryDirectory: Sendable {
         return "\(path)/\(name)"
     }
 
-    /// Returns the arguments that let loopback nodes authenticate each other without TLS, using a
-    /// secret stored in this directory.
-    package func peerSecret() throws -> [String] {
-        let file = path + "/peer.secret"
-        if !FileManager.default.fileExists(atPath: file) {
-            let secret = Data((0..<32).map { _ in UInt8.random(in: .min ... .max) })
-            guard
-                FileManager.default.createFile(
-                    atPath: file,
-                    contents: secret,
-                    attributes: [.posixPermissions: 0o600]
-                )
-            else { throw CocoaError(.fileWriteUnknown) }
-        }
-        return ["--peer-secret-file", file]
+    /// Writes a new secret for `--cluster-secret-file`, and returns its path.
+    package func writeClusterSecret() throws -> String {
+        try write("\(UUID())\(UUID())", to: "cluster.secret")
     }
 
     deinit {

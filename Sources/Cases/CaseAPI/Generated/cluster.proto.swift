@@ -2,26 +2,6 @@
 
 import Primitives
 
-/// A node's role in a replication group.
-public enum ReplicaRole: UInt8, ProtoEnumeration {
-    public typealias RawValue = UInt8
-
-    /// The node has no replica.
-    case nothing = 1
-    /// The node receives the log but does not vote.
-    case learner = 2
-    /// The node is a voter.
-    case voter = 3
-
-    public var label: String {
-        switch self {
-        case .nothing: "none"
-        case .learner: "learner"
-        case .voter: "voter"
-        }
-    }
-}
-
 /// A request for the cluster's status. It has no options yet.
 public struct StatusRequest: Hashable, Sendable, CallMessage {
     public init() {}
@@ -477,131 +457,6 @@ public struct ChecksumsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "shards"] }
 }
 
-/// A request to add a node.
-public struct AddNodeRequest: Hashable, Sendable, CallMessage {
-    /// The new node's ID, which must never have been used in this cluster. Required.
-    public var nodeID: UInt64 = 0
-    /// The host:port that other nodes will connect to. Required.
-    public var peerAddress: String = ""
-    /// The node to replace because it lost its disk or is being retired, or 0 for none. It is
-    /// permanently removed after the new node has taken over its replicas.
-    public var replaces: UInt64 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.replaces)
-        writer.plain(2, self.peerAddress)
-        writer.plain(1, self.nodeID)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.nodeID = try reader.plain(1)
-        self.peerAddress = try reader.plain(2)
-        self.replaces = try reader.plain(3)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "peer_address", 3: "replaces"] }
-}
-
-/// The information that the new node needs to join.
-public struct AddNodeResponse: Hashable, Sendable, CallMessage {
-    /// The cluster's ID, as 32 hexadecimal digits.
-    public var clusterID: String = ""
-    /// All members, including the new node.
-    public var nodes: [NodeStatus] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(2, self.nodes)
-        writer.plain(1, self.clusterID)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.clusterID = try reader.plain(1)
-        self.nodes = try reader.repeated(2)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "nodes"] }
-}
-
-/// A request to change a node's peer address.
-public struct SetNodeRequest: Hashable, Sendable, CallMessage {
-    /// The node's ID. Required.
-    public var nodeID: UInt64 = 0
-    /// The host:port that other nodes connect to. Required.
-    public var peerAddress: String = ""
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.peerAddress)
-        writer.plain(1, self.nodeID)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.nodeID = try reader.plain(1)
-        self.peerAddress = try reader.plain(2)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "peer_address"] }
-}
-
-/// The node after the change.
-public struct SetNodeResponse: Hashable, Sendable, CallMessage {
-    /// The node.
-    public var node: NodeStatus = .init()
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.unlessEmpty(1, self.node)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: NodeStatus = try reader.optional(1) { self.node = value }
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node"] }
-}
-
-/// A request to undo the addition of a node.
-public struct RemoveNodeRequest: Hashable, Sendable, CallMessage {
-    /// The node's ID, which can never be reused. Required.
-    public var nodeID: UInt64 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.nodeID)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.nodeID = try reader.plain(1)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id"] }
-}
-
-/// The remaining members.
-public struct RemoveNodeResponse: Hashable, Sendable, CallMessage {
-    /// All members.
-    public var nodes: [NodeStatus] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(1, self.nodes)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.nodes = try reader.repeated(1)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "nodes"] }
-}
-
 /// A request to drain a node, or to end its drain.
 public struct DrainNodeRequest: Hashable, Sendable, CallMessage {
     /// The node's ID. Required.
@@ -704,95 +559,6 @@ public struct DecommissionResponse: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "replicas", 3: "removed"] }
-}
-
-/// Identifies the node whose progress is requested.
-public struct NodeProgressRequest: Hashable, Sendable, CallMessage {
-    /// The node's ID. Required.
-    public var nodeID: UInt64 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.nodeID)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.nodeID = try reader.plain(1)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id"] }
-}
-
-/// A node's progress in one group.
-public struct GroupProgress: Hashable, Sendable, CallMessage {
-    /// The Raft group's ID: 0 for the system group, or the shard number plus 1.
-    public var group: UInt32 = 0
-    /// The node's current role. Unspecified if the group's leader could not be reached.
-    public var role: ReplicaRole?
-    /// The node's target role.
-    public var wanted: ReplicaRole?
-    /// The number of committed entries that the node is not known to have.
-    public var lag: UInt64 = 0
-    /// True if the node responds and lags so little that it would not delay commits as a voter.
-    public var caughtUp: Bool = false
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(5, self.caughtUp)
-        writer.plain(4, self.lag)
-        writer.optional(3, self.wanted)
-        writer.optional(2, self.role)
-        writer.plain(1, self.group)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.group = try reader.plain(1)
-        self.role = try reader.known(2)
-        self.wanted = try reader.known(3)
-        self.lag = try reader.plain(4)
-        self.caughtUp = try reader.plain(5)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "group", 2: "role", 3: "wanted", 4: "lag", 5: "caught_up"] }
-}
-
-/// A node's progress in catching up on its replicas.
-public struct NodeProgressResponse: Hashable, Sendable, CallMessage {
-    /// True if the responding node is receiving messages from this node.
-    public var alive: Bool = false
-    /// The progress per group. Omits groups in which the node neither has nor should have a replica.
-    public var groups: [GroupProgress] = []
-    /// True if the node has its target role in every group, and any node that it replaces has been
-    /// removed.
-    public var done: Bool = false
-    /// The ID of the member that this node is replacing. 0 if there is none, or once that member has
-    /// been removed.
-    public var replacing: UInt64 = 0
-    /// True if the node will become a voter only once a third member joins. A two-member cluster has
-    /// one voter, because with two voters the loss of either would stop the cluster.
-    public var waitsForThird: Bool = false
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(5, self.waitsForThird)
-        writer.plain(4, self.replacing)
-        writer.plain(3, self.done)
-        writer.repeated(2, self.groups)
-        writer.plain(1, self.alive)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.alive = try reader.plain(1)
-        self.groups = try reader.repeated(2)
-        self.done = try reader.plain(3)
-        self.replacing = try reader.plain(4)
-        self.waitsForThird = try reader.plain(5)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "alive", 2: "groups", 3: "done", 4: "replacing", 5: "waits_for_third"] }
 }
 
 /// A request to list nightly runs.
@@ -1077,13 +843,9 @@ package enum ClusterMethods {
     package static let setSettings = ProtocolMethod<SetSettingsRequest, GetSettingsResponse>(path: "/casecluster.v1.Cluster/SetSettings")
     package static let nights = ProtocolMethod<NightsRequest, NightsResponse>(path: "/casecluster.v1.Cluster/Nights")
     package static let checksums = ProtocolMethod<ChecksumsRequest, ChecksumsResponse>(path: "/casecluster.v1.Cluster/Checksums")
-    package static let addNode = ProtocolMethod<AddNodeRequest, AddNodeResponse>(path: "/casecluster.v1.Cluster/AddNode")
-    package static let setNode = ProtocolMethod<SetNodeRequest, SetNodeResponse>(path: "/casecluster.v1.Cluster/SetNode")
-    package static let removeNode = ProtocolMethod<RemoveNodeRequest, RemoveNodeResponse>(path: "/casecluster.v1.Cluster/RemoveNode")
     package static let drainNode = ProtocolMethod<DrainNodeRequest, DrainNodeResponse>(path: "/casecluster.v1.Cluster/DrainNode")
     package static let decommissionNode = ProtocolMethod<DecommissionRequest, DecommissionResponse>(path: "/casecluster.v1.Cluster/DecommissionNode")
     package static let readmitNode = ProtocolMethod<ReadmitRequest, DecommissionResponse>(path: "/casecluster.v1.Cluster/ReadmitNode")
-    package static let nodeProgress = ProtocolMethod<NodeProgressRequest, NodeProgressResponse>(path: "/casecluster.v1.Cluster/NodeProgress")
     package static let load = ProtocolMethod<LoadRequest, LoadResponse>(path: "/casecluster.v1.Cluster/Load")
     package static let judgeClock = ProtocolMethod<JudgeClockRequest, JudgeClockResponse>(path: "/casecluster.v1.Cluster/JudgeClock")
     package static let upgrade = ProtocolMethod<UpgradeRequest, UpgradeResponse>(path: "/casecluster.v1.Cluster/Upgrade")

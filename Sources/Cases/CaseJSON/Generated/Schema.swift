@@ -29,7 +29,6 @@ enum TokenKind 0 TOKEN_KIND_UNSPECIFIED 1 TOKEN_KIND_ACCESS 2 TOKEN_KIND_NODE 3 
 enum ReportInterval 0 REPORT_INTERVAL_UNSPECIFIED 1 REPORT_INTERVAL_HOUR 2 REPORT_INTERVAL_DAY 3 REPORT_INTERVAL_WEEK 4 REPORT_INTERVAL_MONTH
 enum FigurePart 0 FIGURE_PART_UNSPECIFIED 1 FIGURE_PART_QUEUE 2 FIGURE_PART_TEAM 3 FIGURE_PART_AGENT 4 FIGURE_PART_CHANNEL 5 FIGURE_PART_TAG
 enum AssistedKind 0 ASSISTED_KIND_UNSPECIFIED 1 ASSISTED_KIND_ANSWERED 2 ASSISTED_KIND_RESOLVED 3 ASSISTED_KIND_HANDED_OVER 4 ASSISTED_KIND_INSERTED
-enum ReplicaRole 0 REPLICA_ROLE_UNSPECIFIED 1 REPLICA_ROLE_NONE 2 REPLICA_ROLE_LEARNER 3 REPLICA_ROLE_VOTER
 enum SubmitOutcome 0 SUBMIT_OUTCOME_UNSPECIFIED 1 SUBMIT_OUTCOME_CREATED 2 SUBMIT_OUTCOME_COMMENTED 3 SUBMIT_OUTCOME_ATTACHED 4 SUBMIT_OUTCOME_FOLLOW_UP 5 SUBMIT_OUTCOME_REFUSED 6 SUBMIT_OUTCOME_IGNORED
 enum grpc.health.v1.HealthCheckResponse.ServingStatus 0 UNKNOWN 1 SERVING 2 NOT_SERVING 3 SERVICE_UNKNOWN
 message NamedValue
@@ -291,20 +290,11 @@ message SetSettingsRequest
 message ChecksumsRequest
 message ShardChecksum
 message ChecksumsResponse
-message AddNodeRequest
-message AddNodeResponse
-message SetNodeRequest
-message SetNodeResponse
-message RemoveNodeRequest
-message RemoveNodeResponse
 message DrainNodeRequest
 message DrainNodeResponse
 message DecommissionRequest
 message ReadmitRequest
 message DecommissionResponse
-message NodeProgressRequest
-message GroupProgress
-message NodeProgressResponse
 message NightsRequest
 message Night
 message NightsResponse
@@ -1492,16 +1482,6 @@ field ShardChecksum 2 applied_index appliedIndex uint64 plain
 field ShardChecksum 3 checksum checksum bytes plain
 field ChecksumsResponse 1 node_id nodeId uint64 plain
 field ChecksumsResponse 2 shards shards ShardChecksum repeated
-field AddNodeRequest 1 node_id nodeId uint64 plain
-field AddNodeRequest 2 peer_address peerAddress string plain
-field AddNodeRequest 3 replaces replaces uint64 plain
-field AddNodeResponse 1 cluster_id clusterId string plain
-field AddNodeResponse 2 nodes nodes NodeStatus repeated
-field SetNodeRequest 1 node_id nodeId uint64 plain
-field SetNodeRequest 2 peer_address peerAddress string plain
-field SetNodeResponse 1 node node NodeStatus plain
-field RemoveNodeRequest 1 node_id nodeId uint64 plain
-field RemoveNodeResponse 1 nodes nodes NodeStatus repeated
 field DrainNodeRequest 1 node_id nodeId uint64 plain
 field DrainNodeRequest 2 undo undo bool plain
 field DrainNodeResponse 1 groups_needing groupsNeeding uint32 plain
@@ -1511,17 +1491,6 @@ field ReadmitRequest 1 node node string plain
 field DecommissionResponse 1 node_id nodeId uint64 plain
 field DecommissionResponse 2 replicas replicas uint32 plain
 field DecommissionResponse 3 removed removed bool plain
-field NodeProgressRequest 1 node_id nodeId uint64 plain
-field GroupProgress 1 group group uint32 plain
-field GroupProgress 2 role role ReplicaRole plain
-field GroupProgress 3 wanted wanted ReplicaRole plain
-field GroupProgress 4 lag lag uint64 plain
-field GroupProgress 5 caught_up caughtUp bool plain
-field NodeProgressResponse 1 alive alive bool plain
-field NodeProgressResponse 2 groups groups GroupProgress repeated
-field NodeProgressResponse 3 done done bool plain
-field NodeProgressResponse 4 replacing replacing uint64 plain
-field NodeProgressResponse 5 waits_for_third waitsForThird bool plain
 field NightsRequest 1 count count uint32 plain
 field Night 1 number number uint64 plain
 field Night 2 boundary boundary int64 plain
@@ -1767,13 +1736,9 @@ method /casecluster.v1.Cluster/SetSetting SetSettingRequest SetSettingResponse
 method /casecluster.v1.Cluster/SetSettings SetSettingsRequest GetSettingsResponse
 method /casecluster.v1.Cluster/Nights NightsRequest NightsResponse
 method /casecluster.v1.Cluster/Checksums ChecksumsRequest ChecksumsResponse
-method /casecluster.v1.Cluster/AddNode AddNodeRequest AddNodeResponse
-method /casecluster.v1.Cluster/SetNode SetNodeRequest SetNodeResponse
-method /casecluster.v1.Cluster/RemoveNode RemoveNodeRequest RemoveNodeResponse
 method /casecluster.v1.Cluster/DrainNode DrainNodeRequest DrainNodeResponse
 method /casecluster.v1.Cluster/DecommissionNode DecommissionRequest DecommissionResponse
 method /casecluster.v1.Cluster/ReadmitNode ReadmitRequest DecommissionResponse
-method /casecluster.v1.Cluster/NodeProgress NodeProgressRequest NodeProgressResponse
 method /casecluster.v1.Cluster/Load LoadRequest LoadResponse
 method /casecluster.v1.Cluster/JudgeClock JudgeClockRequest JudgeClockResponse
 method /casecluster.v1.Cluster/Upgrade UpgradeRequest UpgradeResponse

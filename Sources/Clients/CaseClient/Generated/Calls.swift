@@ -1290,53 +1290,6 @@ extension CaseClient {
             try await client.read(ClusterMethods.checksums, .with { $0.shards = shards }, options).shards
         }
 
-        /// Adds a node, optionally as a replacement for another. The node then receives its replicas and
-        /// becomes a voter automatically; see NodeProgress. Idempotent. Needs admin.
-        /// - Parameters:
-        ///   - nodeID: The new node's ID, which must never have been used in this cluster. Required.
-        ///   - peerAddress: The host:port that other nodes will connect to. Required.
-        ///   - replaces: The node to replace because it lost its disk or is being retired, or 0 for none. It is
-        ///     permanently removed after the new node has taken over its replicas.
-        ///   - options: The deadline and token of this call.
-        @discardableResult
-        public func addNode(
-            _ nodeID: UInt64,
-            peerAddress: String,
-            replacing replaces: UInt64 = 0,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> AddNodeResponse {
-            try await client.write(ClusterMethods.addNode, .with { $0.nodeID = nodeID; $0.peerAddress = peerAddress; $0.replaces = replaces }, options)
-        }
-
-        /// Changes a node's peer address, before or after the node has connected. Idempotent. Needs admin.
-        /// - Parameters:
-        ///   - nodeID: The node's ID. Required.
-        ///   - peerAddress: The host:port that other nodes connect to. Required.
-        ///   - options: The deadline and token of this call.
-        /// - Returns: The node.
-        @discardableResult
-        public func setNode(
-            _ nodeID: UInt64,
-            peerAddress: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> NodeStatus {
-            try await client.write(ClusterMethods.setNode, .with { $0.nodeID = nodeID; $0.peerAddress = peerAddress }, options).node
-        }
-
-        /// Removes a node that never connected or is only a learner. A voter must be replaced instead; see
-        /// AddNode. Idempotent. Needs admin.
-        /// - Parameters:
-        ///   - nodeID: The node's ID, which can never be reused. Required.
-        ///   - options: The deadline and token of this call.
-        /// - Returns: All members.
-        @discardableResult
-        public func removeNode(
-            _ nodeID: UInt64,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [NodeStatus] {
-            try await client.write(ClusterMethods.removeNode, .with { $0.nodeID = nodeID }, options).nodes
-        }
-
         /// Drains a node before maintenance, or ends its drain. A drained node transfers its Raft
         /// leaderships to other nodes and reports that it is not ready. The call is refused if the other
         /// nodes have no quorum without this node. Idempotent: repeat the call until `groups_needing` is
@@ -1383,18 +1336,6 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> DecommissionResponse {
             try await client.write(ClusterMethods.readmitNode, .with { $0.node = node }, options)
-        }
-
-        /// Reports how far a node has caught up on its assigned replicas, as seen by the group leaders.
-        /// Needs admin.
-        /// - Parameters:
-        ///   - nodeID: The node's ID. Required.
-        ///   - options: The deadline and token of this call.
-        public func nodeProgress(
-            _ nodeID: UInt64,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> NodeProgressResponse {
-            try await client.read(ClusterMethods.nodeProgress, .with { $0.nodeID = nodeID }, options)
         }
 
         /// Returns live metrics of the responding node: counters since startup, sizes and replica states.

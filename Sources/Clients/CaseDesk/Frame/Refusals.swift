@@ -60,7 +60,7 @@ extension Language {
         case .readOnly: self("This is a read-only copy of a backup. Nothing can be changed here.")
         case .noClockStep: self("The clock is already correct.")
         case .version: self("An admin must upgrade the cluster before this works.")
-        case .idUsed, .nightIncomplete, .nightRunning, .noPeers, .unfitChange, .wrongNight:
+        case .nightIncomplete, .nightRunning, .unfitChange, .wrongNight:
             self("The cluster can't do that right now.")
         case .damaged, .misconfigured: self("Something went wrong. Please tell an admin.")
         case .diskFull, .storage:

@@ -411,8 +411,6 @@ package struct LedRequest: Hashable, Sendable, CallMessage {
 package struct MemberProgress: Hashable, Sendable, CallMessage {
     /// The node.
     package var node: UInt64 = 0
-    /// The highest log index known to be replicated on the member.
-    package var match: UInt64 = 0
     /// True if the member is a voter.
     package var votes: Bool = false
     /// True if the member responded recently and its log is nearly up to date, so making it a voter
@@ -422,46 +420,40 @@ package struct MemberProgress: Hashable, Sendable, CallMessage {
     package init() {}
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.caughtUp)
-        writer.plain(3, self.votes)
-        writer.plain(2, self.match)
+        writer.plain(3, self.caughtUp)
+        writer.plain(2, self.votes)
         writer.plain(1, self.node)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.node = try reader.plain(1)
-        self.match = try reader.plain(2)
-        self.votes = try reader.plain(3)
-        self.caughtUp = try reader.plain(4)
+        self.votes = try reader.plain(2)
+        self.caughtUp = try reader.plain(3)
     }
 
-    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "match", 3: "votes", 4: "caught_up"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node", 2: "votes", 3: "caught_up"] }
 }
 
 /// A group that the receiver leads.
 package struct LedGroup: Hashable, Sendable, CallMessage {
     /// The group's number.
     package var group: UInt32 = 0
-    /// The group's commit index.
-    package var commit: UInt64 = 0
     /// The group's members, one entry per node.
     package var members: [MemberProgress] = []
 
     package init() {}
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(3, self.members)
-        writer.plain(2, self.commit)
+        writer.repeated(2, self.members)
         writer.plain(1, self.group)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.group = try reader.plain(1)
-        self.commit = try reader.plain(2)
-        self.members = try reader.repeated(3)
+        self.members = try reader.repeated(2)
     }
 
-    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "group", 2: "commit", 3: "members"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "group", 2: "members"] }
 }
 
 /// The groups that the receiver leads.

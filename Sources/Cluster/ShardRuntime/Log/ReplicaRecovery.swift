@@ -14,7 +14,7 @@ package enum RecoveryError: Error, Equatable, Sendable, CustomStringConvertible 
     case logStartsAfterStore(group: String, applied: UInt64, firstIndex: UInt64)
 
     private static let advice =
-        "The node must not start again: put a new one in its place (casectl node replace), or, where "
+        "The node must not start with this data: move its data directory aside, and it joins as a new node, or, where "
         + "it was the only one, restore a backup"
 
     package var description: String {

@@ -35,11 +35,9 @@ extension GroupRoute: GroupAnswering {
         guard let status, status.role == .leader else { return nil }
         return LedGroup.with {
             $0.group = group.rawValue
-            $0.commit = status.commit.rawValue
             $0.members = status.progress.map { member in
                 MemberProgress.with {
                     $0.node = member.id.rawValue
-                    $0.match = member.progress.match.rawValue
                     $0.votes = !member.progress.isLearner
                     $0.caughtUp = member.id == node || MembershipMove.mayVote(member.id, status)
                 }

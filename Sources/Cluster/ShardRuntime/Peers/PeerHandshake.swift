@@ -8,57 +8,32 @@ package struct PeerHandshake: Sendable {
     /// The cluster's id, 16 bytes.
     package let cluster: [UInt8]
     package let node: NodeID
-    /// The cluster's name, as it appears in the nodes' certificates.
-    package let token: String
-    /// The shared secret that authenticates nodes on unencrypted connections. Nil if certificates
-    /// are used.
-    package let secret: SHA256Digest?
-    /// Returns the public key that is on record for a node, or nothing.
+    /// Returns the public key that is on record for a node. It is empty for a stranger, and until
+    /// a node that began alone has registered its key.
     private let publicKey: @Sendable (NodeID) -> [UInt8]
 
     package init(
         cluster: [UInt8],
         node: NodeID,
-        token: String,
-        secret: SHA256Digest?,
-        publicKey: @escaping @Sendable (NodeID) -> [UInt8] = { _ in [] }
+        publicKey: @escaping @Sendable (NodeID) -> [UInt8]
     ) {
         self.publicKey = publicKey
         self.cluster = cluster
         self.node = node
-        self.token = token
-        self.secret = secret
     }
 
-    private static let nodeHeader = "casecluster-node"
-
-    /// The authentication metadata that this node sends with each call.
-    package var metadata: RPCMetadata {
-        guard let secret else { return [:] }
-        return [Self.nodeHeader: "\(node)", "authorization": "Bearer \(secret)"]
-    }
-
-    /// Authenticates the calling node by its certificate or headers, before the request body is
-    /// read.
+    /// Authenticates the calling node by its certificate, before the request body is read.
     /// - Throws: PERMISSION_DENIED if the caller is not a node of this cluster.
     package func caller(of call: RPCContext) throws(RPCStatus) -> NodeID {
-        guard let secret else {
-            guard let node = PeerName.node(in: token, call.peer.identity) else {
-                throw RPCStatus(.permissionDenied, "the certificate names no node of \(token)")
-            }
-            // A former member may have the authority's key, and can then sign any name.
-            let key = publicKey(node)
-            guard key.isEmpty || key == call.peer.identity?.publicKey else {
-                throw RPCStatus(.permissionDenied, "the certificate's key is not node \(node)'s")
-            }
-            return node
+        guard let node = PeerName.node(call.peer.identity) else {
+            throw RPCStatus(.permissionDenied, "the certificate names no node")
         }
-        guard call.metadata["authorization"] == "Bearer \(secret)",
-            let node = call.metadata[Self.nodeHeader].flatMap({ UInt64($0) }), node > 0
-        else {
-            throw RPCStatus(.permissionDenied, "the caller does not know this cluster's secret")
+        // A former member may have the authority's key, and can then sign any name.
+        let key = publicKey(node)
+        guard key.isEmpty || key == call.peer.identity?.publicKey else {
+            throw RPCStatus(.permissionDenied, "the certificate's key is not node \(node)'s")
         }
-        return NodeID(node)
+        return node
     }
 
     /// Returns the hello message that introduces this node to `peer`.

@@ -62,7 +62,7 @@ package final class PeerLink: Sendable {
         address: String,
         targets: [RPCTarget],
         handshake: PeerHandshake,
-        tls: TLSContext?,
+        tls: TLSContext,
         eventLoop: any EventLoop,
         logger: Logger,
         onRemoved: @escaping @Sendable () -> Void
@@ -122,7 +122,6 @@ package final class PeerLink: Sendable {
         callClient.unary(
             method,
             message,
-            metadata: handshake.metadata,
             deadline: .now() + time
         ) { result in reply(result.map(\.message)) }
     }
@@ -144,10 +143,7 @@ package final class PeerLink: Sendable {
         state.value.attempt += 1
         let attempt = state.value.attempt
         shared.withLock { $0.isGathering = true }
-        let stream = linkClient.stream(
-            PeerMethods.link.path,
-            metadata: handshake.metadata
-        )
+        let stream = linkClient.stream(PeerMethods.link.path)
         state.value.phase = .greeting(stream)
         stream.writer.write(PeerFrame.with { $0.hello = handshake.hello(to: peer) }.encodedBytes)
         stream.messages.receive { [weak self] inbound in self?.receive(inbound, attempt) }

@@ -18,19 +18,18 @@ package final class PeerLinks: PeerTransport {
 
     package let handshake: PeerHandshake
     private let configured: Mutex<[NodeID: String]>
-    private let tls: TLSContext?
+    private let tls: TLSContext
     private let group: any EventLoopGroup
     private let logger: Logger
     private let snapshots: SnapshotSender
     private let state = Mutex(State())
 
-    /// `configured` holds the peer addresses from this node's options, which are tried in addition to the
-    /// registered ones. `tls` holds this node's certificate, or is nil for unencrypted loopback
-    /// connections. `files` is the thread pool that reads snapshots.
+    /// `configured` holds the peer addresses from this node's admission, which are tried in addition
+    /// to the registered ones. `files` is the thread pool that reads snapshots.
     package init(
         handshake: PeerHandshake,
         configured: [NodeID: String] = [:],
-        tls: TLSContext?,
+        tls: TLSContext,
         group: any EventLoopGroup,
         files: NIOThreadPool,
         logger: Logger
@@ -119,19 +118,12 @@ package final class PeerLinks: PeerTransport {
                 logger.error("invalid peer address", metadata: ["node": "\(node)"])
                 return nil
             }
-            guard tls != nil || target.isLoopback else {
-                logger.error(
-                    "refused to connect to a remote peer without TLS",
-                    metadata: ["node": "\(node)"]
-                )
-                return nil
-            }
             return RPCTarget(
                 host: target.host,
                 port: target.port,
                 // Verify the node's name, so that another host that reuses its old address is not
                 // mistaken for it.
-                serverName: tls == nil ? nil : PeerName.of(node, in: handshake.token)
+                serverName: PeerName.of(node)
             )
         }
     }

@@ -18,14 +18,14 @@ package final class SnapshotSender: Sendable {
     }
 
     private let handshake: PeerHandshake
-    private let tls: TLSContext?
+    private let tls: TLSContext
     private let group: any EventLoopGroup
     private let files: NIOThreadPool
     private let state = Mutex(State())
 
     package init(
         handshake: PeerHandshake,
-        tls: TLSContext?,
+        tls: TLSContext,
         group: any EventLoopGroup,
         files: NIOThreadPool
     ) {
@@ -130,7 +130,6 @@ package final class SnapshotSender: Sendable {
     ) async throws {
         let call = client.stream(
             PeerMethods.snapshot.path,
-            metadata: handshake.metadata,
             deadline: .now() + .seconds(PeerLimits.snapshotSeconds)
         )
         let head = SnapshotFrame.with {

@@ -144,25 +144,6 @@ package struct CertificateAuthority: Sendable {
         }
     }
 
-    /// Renews a certificate for `days` days from now. The key, names and usage stay the same, so
-    /// only the certificate file must be replaced.
-    ///
-    /// - Throws: `.badCertificate` if this authority did not sign the certificate, or `.badRequest`
-    ///   if `days` is out of range.
-    package func renew(certificatePEM: [UInt8], days: Int) throws(TransportError) -> [UInt8] {
-        try withParsed { authority, authorityKey throws(TransportError) in
-            let found = try PEM.certificates(certificatePEM)
-            defer { for certificate in found { X509_free(certificate) } }
-            guard X509_verify(found[0], authorityKey) == 1 else {
-                OpenSSLErrors.clear()
-                throw .badCertificate("this authority has not signed it")
-            }
-            let builder = try X509Builder(renewing: found[0], days: days)
-            try builder.sign(with: authorityKey)
-            return try builder.pem()
-        }
-    }
-
     /// Extends a certificate to `days` days from now, if less than a third of that is left. Its
     /// start stays, so that a clock that is far ahead can't make it invalid for others.
     /// - Returns: nil if it is not due, or another authority has signed it.
@@ -180,17 +161,6 @@ package struct CertificateAuthority: Sendable {
             try builder.sign(with: authorityKey)
             return try builder.pem()
         }
-    }
-
-    /// Returns the authority with its own certificate renewed for `days` days from now. The key
-    /// stays the same, so certificates issued earlier remain valid.
-    ///
-    /// - Throws: `.badRequest` if `days` is out of range.
-    package func renewed(days: Int) throws(TransportError) -> CertificateAuthority {
-        try CertificateAuthority(
-            certificatePEM: try renew(certificatePEM: certificatePEM, days: days),
-            keyPEM: keyPEM
-        )
     }
 
     private func withParsed<Result>(

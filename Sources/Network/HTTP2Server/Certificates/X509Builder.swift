@@ -7,8 +7,9 @@ final class X509Builder {
     static let daysMax = 3_650
     /// The maximum length of a common name, from X.520.
     static let commonNameCharactersMax = 64
-    /// New certificates are backdated by this many seconds to allow for clock skew.
-    private static let backdateSeconds = 300
+    /// New certificates are backdated by this many seconds. A node signs its own, and they must
+    /// stay valid when a clock that was hours ahead is set right.
+    private static let backdateSeconds = 86_400
 
     private let certificate: OpaquePointer
 

@@ -1070,30 +1070,6 @@ extension Night: JSONConvertible {
     }
 }
 
-extension NodeProgressResponse: JSONConvertible {
-    var json: JSONValue {
-        [
-            "alive": alive,
-            "done": done,
-            "waits_for_third": waitsForThird,
-            "replacing": JSONValue.optional(replacing),
-            "groups": groups
-        ]
-    }
-}
-
-extension GroupProgress: JSONConvertible {
-    var json: JSONValue {
-        [
-            "group": group,
-            "role": role.label,
-            "wanted": wanted.label,
-            "lag": lag,
-            "caught_up": caughtUp
-        ]
-    }
-}
-
 extension BackupStatus: JSONConvertible {
     var json: JSONValue {
         [

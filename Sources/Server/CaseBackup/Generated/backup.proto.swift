@@ -71,7 +71,7 @@ package struct BackupHead: Hashable, Sendable, ProtoMessage {
     /// The manifest's `begun_at`.
     package var begunAt: Timestamp
     /// The progress of each Raft group, indexed by group number.
-    package var groups: [GroupProgressRecord]
+    package var groups: [GroupProgress]
     /// The timestamp in the name of the newest `BackupSegment` object.
     package var segmentAt: Timestamp
     /// True once a leader had fewer entries than the backup. Nothing more may be added then.
@@ -79,7 +79,7 @@ package struct BackupHead: Hashable, Sendable, ProtoMessage {
 
     package init(
         begunAt: Timestamp,
-        groups: [GroupProgressRecord] = [],
+        groups: [GroupProgress] = [],
         segmentAt: Timestamp = .zero,
         isForked: Bool = false
     ) {
@@ -106,7 +106,7 @@ package struct BackupHead: Hashable, Sendable, ProtoMessage {
 
 /// The backup progress of one Raft group. Values never decrease, so the records of two nodes are
 /// merged by taking the maximum of each field.
-package struct GroupProgressRecord: Hashable, Sendable, ProtoMessage {
+package struct GroupProgress: Hashable, Sendable, ProtoMessage {
     /// The backup contains all log entries after index `base`, up to and including index `shipped`.
     package var base: LogIndex
     package var shipped: LogIndex

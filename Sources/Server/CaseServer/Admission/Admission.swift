@@ -84,7 +84,7 @@ final class Admission: Sendable {
             )
         }
         let (directory, record, key) = try files.open()
-        if let record { configuration.follow(record) }
+        configuration.admission = record
         state.withLock {
             ($0.own.cluster, $0.own.node) = (directory.clusterID, directory.nodeID)
             ($0.own.publicKey, $0.record) = (key.publicKey, record)

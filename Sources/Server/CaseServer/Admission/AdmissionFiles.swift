@@ -73,7 +73,7 @@ struct AdmissionFiles: Sendable {
     }
 
     /// Opens the directory, and completes a saved admission.
-    /// - Returns: also the node's admission, which is nil if it became a member in another way.
+    /// - Returns: also the node's admission, which is nil if it began alone.
     func open() throws -> (DataDirectory, AdmissionRecord?, PrivateKey) {
         let saved = try read("admission.next").map { try AdmissionResponse(decoding: $0) }
         let directory = try DataDirectory(
@@ -89,7 +89,7 @@ struct AdmissionFiles: Sendable {
                 CertificateAuthority(certificatePEM: saved.authority, keyPEM: saved.authorityKey),
                 in: directory.tlsPath
             )
-            try PeerCertificates.make(configuration, directory, key: newKey())
+            try NodeTLS.issuePeer(directory, key: newKey())
             try directory.secretKeys().add(file: saved.secretKeys)
             if !saved.adminToken.isEmpty { try write(saved.adminToken, to: "admin.token") }
             try write(record.encodedBytes, to: "admission")
@@ -113,7 +113,7 @@ struct AdmissionFiles: Sendable {
         }
         let key = try PrivateKey(pem: read("tls/peer.key"))
         if try read("tls/peer.pem") == nil {
-            try PeerCertificates.make(configuration, directory, key: key)
+            try NodeTLS.issuePeer(directory, key: key)
         }
         return (directory, record, key)
     }

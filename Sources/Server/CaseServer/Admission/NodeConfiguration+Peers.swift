@@ -30,17 +30,6 @@ extension NodeConfiguration {
                 "is required with --peers: give every node the same file, from: openssl rand -hex 32"
             )
         }
-        let byHand: [(String, Bool)] = [
-            ("node-id", nodeID > 0), ("initial-members", !initialMembers.isEmpty),
-            ("join", !join.isEmpty), ("peer-roots", hasPeerTLS),
-            ("peer-secret-file", !peerSecretPath.isEmpty), ("peer-listen-port", peerListenPort > 0),
-        ]
-        if let (option, _) = byHand.first(where: \.1) {
-            throw invalid(
-                option,
-                "contradicts --peers, with which ids, ports and peer certificates come by themselves"
-            )
-        }
         guard clusterVersionMax >= 5 || !mayBootstrap else {
             throw invalid("bootstrap", "needs cluster version 5")
         }
@@ -71,7 +60,6 @@ extension NodeConfiguration {
     /// Sets `advertise`, unless it is given. The node's name is the peer with its host name or one of
     /// its addresses. A node that is not listed takes its host name, in the domain of the first peer.
     mutating func findOwnName() async throws {
-        peerListenPort = listenPort + SidePort.peerOffset
         advertise = try await advertise.isEmpty ? foundName().description : advertise.lowercased()
         guard CertificateRequest.isHost(RPCTarget(advertise)?.host ?? "") else {
             throw invalid("advertise", "is needed, with a valid host name: \(advertise) has none")
@@ -114,17 +102,14 @@ extension NodeConfiguration {
                 ? RPCTarget(host: machine + domain, port: listenPort) : listened)
     }
 
-    /// Sets the options that an operator gives by hand without `--peers`.
-    mutating func follow(_ record: AdmissionRecord) {
-        let members = record.members.map {
-            InitialMember(id: $0.id, peerAddress: $0.peerAddress, publicKey: $0.publicKey)
-        }
-        (nodeID, clusterID) = (Int(clamping: record.node.rawValue), Hex.encode(record.cluster))
-        (initialMembers, join) = record.isFounder ? (members, []) : ([], members)
-    }
+    /// The nodes that found the cluster, if this node is one of them.
+    var founders: [Member] { admission.flatMap { $0.isFounder ? $0.members : nil } ?? [] }
 }
 
 extension RPCTarget {
     /// The peer address of the node that has this client address.
-    var peerAddress: String { RPCTarget(host: host, port: port + SidePort.peerOffset).description }
+    var peerAddress: String {
+        let peerPort = SidePort.derived.number(beside: port, offset: SidePort.peerOffset) ?? port
+        return RPCTarget(host: host, port: peerPort).description
+    }
 }

@@ -2,6 +2,8 @@ import Foundation
 import Glibc
 import HTTP2Server
 import HTTP2Transport
+import Primitives
+import ShardRuntime
 
 /// Provides the node's certificate. Unless one is configured, the node generates a certificate and
 /// a certificate authority (CA) on its first start.
@@ -117,6 +119,24 @@ enum NodeTLS {
         try DataDirectory.writeDurably(issued.certificatePEM, to: path + "/node.pem", mode: 0o644)
         let text = names.joined(separator: "\n")
         try DataDirectory.writeDurably(Array(text.utf8), to: path + "/node.names", mode: 0o644)
+    }
+
+    /// Issues the certificate with which the node identifies itself to its peers.
+    static func issuePeer(_ directory: DataDirectory, key: PrivateKey) throws {
+        let path = directory.tlsPath
+        guard let authority = try authority(in: path) else {
+            throw DataDirectoryError.damaged(path: path + "/ca.pem", reason: "is missing")
+        }
+        let request = CertificateRequest(
+            commonName: "casenode",
+            dnsNames: [PeerName.of(directory.nodeID)],
+            usage: .both,
+            days: certificateDays
+        )
+        let issued = try authority.issue(request, for: key)
+        // The key is written first, because a start that finds no certificate issues one again.
+        try DataDirectory.writeDurably(issued.keyPEM, to: path + "/peer.key", mode: 0o600)
+        try DataDirectory.writeDurably(issued.certificatePEM, to: path + "/peer.pem", mode: 0o644)
     }
 
     private static func renameIfNeeded(_ path: String, _ hosts: [String]) throws {

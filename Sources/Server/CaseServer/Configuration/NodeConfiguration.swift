@@ -1,3 +1,4 @@
+import CaseDirectory
 import NIOCore
 import Primitives
 
@@ -30,41 +31,18 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var clientRootsPath = ""
     /// Further names and addresses for the certificate that the node makes, separated by commas.
     package var certificateHosts = ""
-    /// Nodes of the cluster, each as `host` or `host:port`. If set, `Admission` finds `nodeID`,
-    /// `initialMembers`, `join` and `clusterID`.
+    /// Nodes of the cluster, each as `host` or `host:port`. Empty for a single node.
     package var peers: [String] = []
     /// The file with the secret that admits a node.
     package var clusterSecretPath = ""
     /// Allows `peers` to found a cluster if all of them are empty.
     package var mayBootstrap = false
-    /// This node's ID. If 0, the ID stored in the data directory is used, or 1 for a new
-    /// single-node cluster.
-    package var nodeID = 0
-    /// The nodes that bootstrap the cluster, including this one. If empty, this node starts alone.
-    package var initialMembers: [InitialMember] = []
-    /// The members of an existing cluster to join, plus this node, with their peer addresses. Empty
-    /// if the node is not joining.
-    package var join: [InitialMember] = []
-    /// The id of the cluster to join, 32 hexadecimal digits.
-    package var clusterID = ""
-    /// The cluster's name. Nodes and certificates with a different name are rejected.
-    package var clusterToken = "casecluster"
+    /// The node's admission, which `Admission` fills in. Nil for a node that began alone.
+    var admission: AdmissionRecord?
     /// The host to listen on for peers. If empty, `listenHost` is used.
     package var peerListenHost = ""
-    /// The port to listen on for peers. If 0, this node's port in `initialMembers` is used.
-    package var peerListenPort = 0
     /// The `host:port` advertised to clients. If empty, `listenHost` and `listenPort` are used.
     package var advertise = ""
-    /// The PEM certificate that identifies this node to its peers (see `PeerName`). Defaults to
-    /// `certificatePath` if `peerRootsPath` is set.
-    package var peerCertificatePath = ""
-    /// The file with the peer certificate's private key.
-    package var peerKeyPath = ""
-    /// The root certificates for verifying other nodes.
-    package var peerRootsPath = ""
-    /// A file with a shared secret, for tests. Nodes authenticate each other with it and do not use
-    /// TLS.
-    package var peerSecretPath = ""
     /// A file with the first admin's token. If empty, the bootstrapping node generates one.
     package var adminTokenPath = ""
     /// A file with the mail relay's password or access token. It is read again for each mail.
@@ -407,11 +385,6 @@ extension NodeConfiguration {
                 }
                 break
             }
-        }
-        if peerCertificatePath.isEmpty, peerKeyPath.isEmpty, !peerRootsPath.isEmpty {
-            // Reuse the client-facing certificate for peer connections. A certificate from `casectl
-            // tls node` is valid for both.
-            (peerCertificatePath, peerKeyPath) = (certificatePath, keyPath)
         }
         let isHostGiven = NodeOption.all.contains { option in
             option.name == "listen-host" && sources.contains { $0.value(option) != nil }

@@ -12,7 +12,7 @@ package enum SidePort: Equatable, Sendable, LosslessStringConvertible {
     /// The offset from the client port to the port for probes and metrics (7400 to 7490). It is
     /// large enough to avoid collisions between nodes on adjacent ports of one machine.
     package static let operationsOffset = 90
-    /// The offset from the client port to a single node's peer port (7400 to 7410).
+    /// The offset from the client port to the peer port (7400 to 7410).
     package static let peerOffset = 10
     /// The offset from the client port to the port for admission (7400 to 7420).
     static let admissionOffset = 20

@@ -15,7 +15,7 @@ struct MetricSources: Sendable {
     let context: ServiceContext
     let log: LogWriter
     let links: PeerLinks?
-    let clocks: ClockExchange?
+    let clocks: ClockExchange
     let health: NodeHealth
     let certificates: CertificateWatch
     let backup: BackupJobs
@@ -134,7 +134,7 @@ struct MetricSources: Sendable {
         page.gauge(
             "casecluster_clock_offset_seconds",
             "How far the median of the members' clocks is ahead of this machine's, in seconds.",
-            Double(clocks?.offset.milliseconds ?? 0) / 1_000
+            Double(clocks.offset.milliseconds) / 1_000
         )
         page.gauge(
             "casecluster_clock_behind_seconds",

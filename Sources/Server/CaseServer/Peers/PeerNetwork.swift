@@ -14,102 +14,68 @@ import Synchronization
 
 /// The node's networking with other nodes: the peer listener and the outgoing links.
 final class PeerNetwork: Sendable {
-    /// The delay between attempts to register this node's client address, in milliseconds.
-    static let registrationMilliseconds: Int64 = 500
+    /// The time limit for asking a peer whether it knows this node.
+    private static let probeTime = TimeAmount.milliseconds(500)
 
     let links: PeerLinks
     let routes: PeerGroupService
     private let node: NodeID
-    private let addresses: PeerAddresses
+    private let addresses: [NodeID: String]
     private let listening: RPCServer.Configuration
     private let service: PeerService
     private let group: MultiThreadedEventLoopGroup
-    private let join: (members: [InitialMember], path: String)
-    private let logger: Logger
     private let server = Mutex<RPCServer?>(nil)
     private let mapVersion = Mutex<UInt64>(0)
 
-    /// - Returns: nil for a single-node cluster that has no peer credentials.
-    /// - Throws: an error that names the option, if a certificate or an address is missing or
-    ///   invalid.
+    /// - Returns: nil for a single node without `--peers`.
     static func make(_ parts: NodeAssembly) throws -> PeerNetwork? {
-        let addresses = try PeerAddresses(parts)
-        let protection = try PeerCertificates.find(
-            parts.configuration,
-            parts.directory,
-            hosts: parts.hosts,
-            isAlone: addresses.isAlone
-        )
-        guard let protection else {
-            guard addresses.isAlone else {
-                throw ConfigurationError(
-                    option: "peer-certificate",
-                    reason: "this node has peers and needs a certificate to connect to them"
-                )
-            }
-            return nil
+        guard parts.configuration.peers.isEmpty else { return try PeerNetwork(parts) }
+        let directory = parts.directory
+        let isAdmitted = access(directory.path + "/admission", F_OK) == 0
+        guard parts.knownMembers.isEmpty ? !isAdmitted : parts.knownMembers.count == 1 else {
+            throw ConfigurationError(
+                option: "peers",
+                reason: "is required, because \(directory.path) belongs to a member of a cluster"
+            )
         }
-        let (secret, tls) = try contexts(protection)
-        parts.certificates.add(tls?.server)
-        parts.certificates.add(tls?.client)
+        // The rescue file holds the authority, and the node needs it to grow into a cluster.
+        try NodeTLS.makeIfMissing(directory.tlsPath, hosts: parts.hosts)
+        return nil
+    }
+
+    private init(_ parts: NodeAssembly) throws {
+        let (configuration, folder) = (parts.configuration, parts.directory.tlsPath)
+        let certificate = PEMSource.file(folder + "/peer.pem")
+        let key = PEMSource.file(folder + "/peer.key")
+        let roots = PEMSource.file(folder + "/ca.pem")
+        let tls = try TLSContext(.client(roots: roots, certificate: certificate, key: key))
         var listening = RPCServer.Configuration(
-            host: addresses.listenHost,
-            port: addresses.listenPort,
-            tls: tls?.server
+            host: configuration.peerHostListened,
+            port: configuration.listenPort + SidePort.peerOffset,
+            tls: try TLSContext(
+                .server(certificate: certificate, key: key, clientRoots: roots, clients: .required)
+            )
         )
         listening.http2 = PeerLimits.http2
         listening.rpc = PeerLimits.rpc
         listening.connections = parts.listenerLimits.peers
-        return PeerNetwork(parts, addresses, listening, tls?.client, secret)
-    }
-
-    private static func contexts(
-        _ protection: PeerCertificates.Protection
-    ) throws -> (secret: SHA256Digest?, tls: (server: TLSContext, client: TLSContext)?) {
-        switch protection {
-        case .secret(let secret): return (secret, nil)
-        case .certificates(let certificate, let key, let roots):
-            let server = try TLSContext(
-                .server(
-                    certificate: certificate,
-                    key: key,
-                    clientRoots: roots,
-                    clients: .required
-                )
-            )
-            let client = try TLSContext(.client(roots: roots, certificate: certificate, key: key))
-            return (nil, (server, client))
-        }
-    }
-
-    private init(
-        _ parts: NodeAssembly,
-        _ addresses: PeerAddresses,
-        _ listening: RPCServer.Configuration,
-        _ tls: TLSContext?,
-        _ secret: SHA256Digest?
-    ) {
-        node = parts.directory.nodeID
-        self.addresses = addresses
+        parts.certificates.add(listening.tls)
+        parts.certificates.add(tls)
         self.listening = listening
+        node = parts.directory.nodeID
         group = parts.group
-        join = (
-            parts.configuration.peers.isEmpty ? parts.configuration.join : [],
-            parts.directory.joinPath
-        )
-        logger = parts.logger
-        let handshake = PeerHandshake(
-            cluster: parts.directory.clusterID,
-            node: node,
-            token: parts.configuration.clusterToken,
-            secret: secret,
-            publicKey: { [system = parts.systemMachine, isOwn = !parts.configuration.hasPeerTLS] in
-                isOwn ? system.version.state.member($0)?.member.publicKey ?? [] : []
-            }
-        )
+        // The admission names the members until the system group's state has arrived.
+        let admitted = configuration.admission?.members ?? []
+        let configured = Dictionary(admitted.map { ($0.id, $0.peerAddress) }) { $1 }
+        addresses = configured.merging(parts.knownMembers.map { ($0.id, $0.peerAddress) }) { $1 }
+        let handshake = PeerHandshake(cluster: parts.directory.clusterID, node: node) {
+            [system = parts.systemMachine] id in
+            let member = system.version.state.member(id)?.member ?? admitted.first { $0.id == id }
+            return member?.publicKey ?? []
+        }
         let links = PeerLinks(
             handshake: handshake,
-            configured: addresses.configured,
+            configured: configured,
             tls: tls,
             group: parts.group,
             files: parts.readers,
@@ -158,28 +124,9 @@ final class PeerNetwork: Sendable {
     func start() async throws {
         var router = service.router()
         routes.register(in: &router)
-        let started = try await listen(router)
+        let started = try await RPCServer.start(listening, router: router, group: group)
         server.withLock { $0 = started }
-        links.update(addresses.others)
-    }
-
-    private func listen(_ router: RPCRouter) async throws -> RPCServer {
-        do {
-            return try await RPCServer.start(listening, router: router, group: group)
-        } catch {
-            // Listening failed. A single node can fall back to any free port, because no peer knows
-            // its port yet.
-            guard addresses.mayTakeAnotherPort else { throw error }
-            var listening = listening
-            listening.port = 0
-            return try await RPCServer.start(listening, router: router, group: group)
-        }
-    }
-
-    /// The address at which peers reach this node. Valid after `start()`.
-    var ownAddress: String {
-        let port = addresses.isAlone ? server.withLock { $0?.port } : nil
-        return RPCTarget(host: addresses.own.host, port: port ?? addresses.own.port).description
+        links.update(addresses)
     }
 
     /// Detects data loss before the node takes part in Raft. A node without data asks its peers
@@ -188,7 +135,6 @@ final class PeerNetwork: Sendable {
     func assertNothingLost(_ parts: NodeAssembly) async throws {
         guard access(parts.directory.foundedPath, F_OK) != 0 else { return }
         let calls = RPCPeerClient(links: links)
-        let time = TimeAmount.milliseconds(Self.registrationMilliseconds)
         // A node without peers skips the data-loss check, because no other node can depend on data
         // that it has lost.
         while !links.peers.isEmpty {
@@ -196,7 +142,7 @@ final class PeerNetwork: Sendable {
             var answers = 0
             for peer in links.peers {
                 let knows = await withCheckedContinuation { continuation in
-                    calls.probe(at: peer, within: time) { look in
+                    calls.probe(at: peer, within: Self.probeTime) { look in
                         continuation.resume(returning: look?.knowsCaller)
                     }
                 }
@@ -233,62 +179,6 @@ final class PeerNetwork: Sendable {
         links.update(addresses)
         service.endLinksOfFormerMembers()
         if state.member(node)?.isActive == false { links.removed() }
-    }
-
-    /// Registers this node's client and peer addresses with the cluster, and retries until they are
-    /// recorded.
-    func register(
-        _ context: ServiceContext,
-        clientAddress: String,
-        publicKey: [UInt8]
-    ) -> Task<Void, Never> {
-        let (node, own) = (node, addresses.needsRecording ? ownAddress : nil)
-        return Task {
-            while !Task.isCancelled {
-                guard let known = context.system.machine.state.member(node)?.member else { return }
-                var wanted = known
-                wanted.clientAddress = clientAddress
-                if let own { wanted.peerAddress = own }
-                wanted.versionKnown = context.system.machine.versionKnown
-                if context.system.machine.state.clusterVersion >= 5, !publicKey.isEmpty {
-                    wanted.publicKey = publicKey
-                }
-                guard wanted != known else { return rememberJoin() }
-                let command = StampedSystemCommand(at: .zero, command: .updateMember(wanted))
-                let isDone = await withCheckedContinuation { continuation in
-                    context.system.propose(command) { outcome in
-                        // Retry after a refusal too. The address may still be recorded for another
-                        // member, which can change.
-                        if case .success(.accepted) = outcome {
-                            continuation.resume(returning: true)
-                        } else {
-                            continuation.resume(returning: false)
-                        }
-                    }
-                }
-                if isDone { return rememberJoin() }
-                do {
-                    try await Task.sleep(for: .milliseconds(Self.registrationMilliseconds))
-                } catch {
-                    return  // The node is stopping.
-                }
-            }
-        }
-    }
-
-    /// Saves the `--join` value, so that a later start can tell whether it has changed. If it has
-    /// not, the node keeps the address that the cluster has recorded for it.
-    private func rememberJoin() {
-        guard !join.members.isEmpty else { return }
-        do {
-            let text = InitialMembers.render(join.members)
-            try DataDirectory.writeDurably(Array(text.utf8), to: join.path, mode: 0o644)
-        } catch {
-            logger.error(
-                "failed to record the join; the next start registers the address in --join again",
-                metadata: ["reason": "\(error)"]
-            )
-        }
     }
 
     /// Closes all links, then stops listening.

@@ -11,10 +11,6 @@ import ReplicaStore
 import ReplicationLog
 
 // Turns the restored stores into the data directory of a new cluster.
-//
-// This step is deterministic, so nodes that restore to the same point in time get identical
-// replicas without communicating. The new cluster's ID is a hash of all inputs. Nodes that restored
-// different data therefore get different IDs and refuse to connect to each other.
 extension Restore {
     /// The options for `install`. A restore from a backup and a recovery from the node's own data
     /// pass different values.
@@ -22,8 +18,6 @@ extension Restore {
         /// The point in time that the data is restored to. If nil, the time of the least up-to-date
         /// shard is used.
         var cut: Timestamp?
-        /// The members of the new cluster. If empty, this node is the only member.
-        var members: [InitialMember] = []
         var isReadOnly = false
         var keepsTokens = false
         var acceptsMissingShards = false
@@ -44,7 +38,7 @@ extension Restore {
         guard let former = system.state.cluster else {
             throw BackupError("\(directory.path) holds no cluster's data")
         }
-        let members = members(outcome, system.state)
+        let members = [member(outcome, system.state)]
         let shards = try Placement.spread(
             shardCount: system.state.shardCount,
             over: members.map(\.id)
@@ -67,18 +61,10 @@ extension Restore {
         if let earlier = system.state.restoration, system.state.isOnHold {
             restoration.cut = min(restoration.cut, earlier.cut)
         }
-        let inputs = SystemCommand.restore(
-            restoration,
-            clusterID: former.id,
-            members: members,
-            keepsTokens: outcome.keepsTokens
-        )
         let (removals, revocations) = outcome.later.commands(for: system.state)
         let paused = outcome.later.webhooksToPause(in: system.state)
         let repeated = removals + revocations + paused.map { SystemCommand.putWebhook($0) }
-        let ends =
-            "\(system.applied.index) \(shards.map(\.state.appliedIndex)) \(shards.flatMap(\.erased)) \(repeated.map(\.encodedBytes))"
-        let id = try clusterID(of: inputs.encodedBytes + ends.utf8, isAlone: members.count == 1)
+        let id = ServiceContext.randomBytes(ClusterFounding.idBytes)
         let commands =
             try [
                 .restore(
@@ -98,12 +84,11 @@ extension Restore {
 
         try writeLog(
             cluster: id,
-            [(.system, system.applied, members.map(\.id))]
+            [(.system, system.applied)]
                 + shards.map {
                     (
                         GroupID(shard: $0.target.shard),
-                        SnapshotID(index: $0.state.appliedIndex, term: $0.state.appliedTerm),
-                        $0.target.nodes
+                        SnapshotID(index: $0.state.appliedIndex, term: $0.state.appliedTerm)
                     )
                 }
         )
@@ -114,17 +99,10 @@ extension Restore {
         )
         let (keys, hadData) = (try directory.secretKeys(), directory.hasData)
         try directory.adoptRestored(
-            as: DataDirectory.Identity(
-                node: node,
-                cluster: id,
-                origin: members.count == 1 ? .alone : nil,
-                former: configuration.expectedCluster
-                    ?? (outcome.cut == nil ? directory.formerClusterID ?? former.id : nil)
-            )
+            as: DataDirectory.Identity(node: node, cluster: id, origin: .alone)
         )
         return RestoreReport(
             cluster: Hex.encode(id),
-            nodes: members.map(\.id.rawValue),
             restoredTo: "\(restoration.cut)",
             shards: shards.map {
                 .init(
@@ -148,47 +126,18 @@ extension Restore {
         )
     }
 
-    private func clusterID(of inputs: [UInt8], isAlone: Bool) throws -> [UInt8] {
-        guard !isAlone else { return ServiceContext.randomBytes(ClusterFounding.idBytes) }
-        let id = Array(SHA256Digest(hashing: inputs).bytes.prefix(ClusterFounding.idBytes))
-        // Refuse to repeat an identical restore, because it would produce the same cluster ID. A
-        // node that still has data from the earlier restore could then pass as a member of the new
-        // cluster.
-        guard id != directory.clusterID || access(directory.foundedPath, F_OK) != 0 else {
-            throw ConfigurationError(
-                option: "at",
-                reason:
-                    "this node has already run from the same restore: name a time that is a millisecond earlier, on all members"
-            )
-        }
-        return id
-    }
-
-    /// Returns the members of the new cluster. Each member's client address is set to its peer
-    /// address, as a placeholder until that member starts.
-    private func members(_ outcome: Outcome, _ former: SystemState) -> [Member] {
-        var listed = outcome.members
-        if listed.isEmpty {
-            // A node that recovers from its own data is still on the same machine, so it keeps its
-            // recorded address. A node that is restored from a backup registers its actual address
-            // when it starts.
-            let recorded = outcome.cut == nil ? former.member(node)?.member.peerAddress : nil
-            listed = [
-                InitialMember(
-                    id: node,
-                    peerAddress: recorded ?? configuration.ownMember?.peerAddress
-                        ?? "127.0.0.1:\(NodeConfiguration().listenPort + SidePort.peerOffset)"
-                )
-            ]
-        }
-        return listed.map {
-            Member(
-                id: $0.id,
-                peerAddress: $0.peerAddress,
-                clientAddress: $0.peerAddress,
-                versionKnown: Self.version(former)
-            )
-        }
+    /// Returns this node's record. Its addresses are placeholders until the node starts.
+    private func member(_ outcome: Outcome, _ former: SystemState) -> Member {
+        // A node that recovers from its own data is still on the same machine.
+        let recorded = outcome.cut == nil ? former.member(node)?.member.peerAddress : nil
+        let address =
+            recorded ?? "127.0.0.1:\(NodeConfiguration().listenPort + SidePort.peerOffset)"
+        return Member(
+            id: node,
+            peerAddress: address,
+            clientAddress: address,
+            versionKnown: Self.version(former)
+        )
     }
 
     private static func version(_ former: SystemState) -> ClusterVersion {
@@ -320,12 +269,8 @@ extension Restore {
         }
     }
 
-    /// Creates a new Raft log in which each of this node's groups starts from a snapshot. Deletes
-    /// the stores of the groups that are not assigned to this node.
-    private func writeLog(
-        cluster: [UInt8],
-        _ groups: [(GroupID, SnapshotID, voters: [NodeID])]
-    ) throws {
+    /// Creates a new Raft log in which each group starts from a snapshot.
+    private func writeLog(cluster: [UInt8], _ groups: [(GroupID, SnapshotID)]) throws {
         let (path, files) = (directory.restoringPath + "/log", SystemFiles())
         try Scratch.empty(path)
         let (log, _) = try ReplicationLog.open(
@@ -336,17 +281,10 @@ extension Restore {
             opening: .createIfMissing
         )
         defer { log.close() }
-        for (group, end, voters) in groups {
-            if let shard = group.shard, !voters.contains(node) {
-                try SnapshotInstaller(
-                    location: directory.location(of: group, in: storePath),
-                    kind: .shard(shard)
-                ).removeStore()
-                continue
-            }
+        for (group, end) in groups {
             try log.append([
                 .snapshot(group, end),
-                .configuration(group, Configuration(voters: voters).encodedBytes),
+                .configuration(group, Configuration(voters: [node]).encodedBytes),
                 .hardState(group, HardState(term: end.term, commit: end.index)),
             ])
         }

@@ -8,8 +8,8 @@ import RaftCore
 import ReplicaStore
 import ReplicationLog
 
-/// Turns a stopped node into a member of a new cluster, using data from a backup or from the node's
-/// own replicas.
+/// Turns a stopped node into the only member of a new cluster, using data from a backup or
+/// from the node's own replicas.
 ///
 /// The new data is built in a separate folder. The node's old data is not touched until that folder
 /// is complete. The old data is then moved aside, never deleted.
@@ -33,19 +33,16 @@ package struct Restore: Sendable {
             ? .existing(at: configuration.dataDirectory)
             : DataDirectory(
                 path: configuration.dataDirectory,
-                newNodeID: NodeID(UInt64(max(1, configuration.nodeID))),
+                newNodeID: NodeID(1),
                 newClusterID: ServiceContext.randomBytes(ClusterFounding.idBytes)
             )
     }
 
-    var node: NodeID {
-        configuration.nodeID > 0 ? NodeID(UInt64(configuration.nodeID)) : directory.nodeID
-    }
+    var node: NodeID { directory.nodeID }
     var storePath: String { directory.restoringPath + "/store" }
 
-    /// Restores a backup into a new cluster. Its members are the configured initial members, or
-    /// only this node if none are configured. `secretKeys` is the path of a key file from the
-    /// original cluster.
+    /// Restores a backup into a new cluster. This node is its only member. `secretKeys` is the path
+    /// of a key file from the original cluster.
     package func run(
         from repository: Repository,
         at time: Timestamp?,
@@ -56,13 +53,6 @@ package struct Restore: Sendable {
         isReadOnly: Bool,
         acceptsMissingShards: Bool
     ) throws -> RestoreReport {
-        guard configuration.join.isEmpty else {
-            throw ConfigurationError(
-                option: "join",
-                reason:
-                    "a restored node joins no cluster: leave out join and cluster-id, restore on one node only, and join the others to it"
-            )
-        }
         guard replaces || !directory.hasData else {
             throw ConfigurationError(
                 option: "data-directory",
@@ -91,7 +81,6 @@ package struct Restore: Sendable {
             )
             var outcome = Outcome(
                 cut: restorer.time,
-                members: configuration.initialMembers,
                 isReadOnly: isReadOnly,
                 acceptsMissingShards: acceptsMissingShards
             )
@@ -287,7 +276,6 @@ package struct RestoreReport: Encodable {
     }
 
     package let cluster: String
-    package let nodes: [UInt64]
     /// The time to which the data was restored. A restore from a backup loses all later changes. A
     /// recovery from the node's own files may keep some of them.
     package let restoredTo: String

@@ -20,8 +20,6 @@ struct ClusterBootstrap {
 
     let parts: NodeAssembly
     let system: ReplicaHost<SystemMachine>
-    /// The peer address of a node that bootstraps alone. Nil if other nodes cannot connect to it.
-    let ownPeerAddress: String?
 
     private var isFounded: Bool { system.machine.state.cluster != nil }
 
@@ -29,11 +27,10 @@ struct ClusterBootstrap {
     /// start.
     func run() async throws {
         guard !parts.directory.isJoiner else { return try await beTakenIn() }
-        let isFirst = !isFounded
-        let others = parts.configuration.initialMembers.filter { $0.id != parts.directory.nodeID }
-        if isFirst, !others.isEmpty {
+        let others = parts.configuration.founders.filter { $0.id != parts.directory.nodeID }
+        if !isFounded, !others.isEmpty {
             parts.logger.notice(
-                "waiting for the other initial members",
+                "waiting for the other founders",
                 metadata: ["nodes": "\(others.map { "\($0.id)" }.joined(separator: " "))"]
             )
         }
@@ -48,19 +45,12 @@ struct ClusterBootstrap {
             if isFounded { break }
             try await found()
         }
-        if isFirst, parts.configuration.peers.isEmpty { try dropUnusedToken() }
         try markFounded()
     }
 
     /// Waits until this joining node has received the system group's state, which lists it as a
     /// member.
     private func beTakenIn() async throws {
-        if !isFounded, parts.configuration.peers.isEmpty {
-            parts.logger.notice(
-                "waiting to join the cluster: run casectl node join with an admin token",
-                metadata: ["node": "\(parts.directory.nodeID)"]
-            )
-        }
         while system.machine.state.member(parts.directory.nodeID) == nil {
             try await Task.sleep(for: .milliseconds(Self.pauseMilliseconds))
         }
@@ -127,17 +117,17 @@ struct ClusterBootstrap {
     private var members: [Member] {
         let (configuration, node) = (parts.configuration, parts.directory.nodeID)
         let address = parts.clientAddress
-        guard !configuration.initialMembers.isEmpty else {
+        guard !configuration.founders.isEmpty else {
             return [
                 Member(
                     id: node,
-                    peerAddress: ownPeerAddress ?? address,
+                    peerAddress: parts.peerAddress,
                     clientAddress: address,
                     versionKnown: system.machine.versionKnown
                 )
             ]
         }
-        return configuration.initialMembers.map { founder in
+        return configuration.founders.map { founder in
             Member(
                 id: founder.id,
                 peerAddress: founder.peerAddress,
@@ -162,20 +152,5 @@ struct ClusterBootstrap {
         let secret = TokenSecret.make()
         try DataDirectory.writeDurably(Array((secret.text + "\n").utf8), to: path, mode: 0o600)
         return secret
-    }
-
-    /// Deletes the admin token that this node generated if another node bootstrapped the cluster
-    /// first. The token was then never registered.
-    private func dropUnusedToken() throws {
-        let path = parts.directory.adminTokenPath
-        guard parts.configuration.adminTokenPath.isEmpty, access(path, F_OK) == 0 else { return }
-        let secret = try adminSecret()
-        let now = system.machine.time
-        guard system.machine.state.authenticate(tokenHash: secret.hash, at: now) == nil else {
-            return
-        }
-        guard unlink(path) == 0 else {
-            throw DataDirectoryError.io(path: path, reason: String(cString: strerror(errno)))
-        }
     }
 }

@@ -15,10 +15,6 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
     case otherFormat(path: String, found: Int, known: Int)
     /// Another process is using the directory.
     case inUse(path: String)
-    /// The directory belongs to another node.
-    case otherNode(path: String, found: NodeID, expected: NodeID)
-    /// The directory belongs to a node of another cluster.
-    case otherCluster(path: String)
     /// The node has been a member before, but its data is missing from the directory.
     case lost(path: String, node: NodeID)
     /// The identity file can't be parsed.
@@ -39,21 +35,10 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
                     ? "a newer casenode"
                     : "the casenode that made it, or start with an empty directory")
         case .inUse(let path): "\(path) is in use by another casenode"
-        case .otherNode(let path, let found, let expected):
-            """
-            \(path) belongs to node \(found), but this is node \(expected): use this node's own \
-            directory
-            """
-        case .otherCluster(let path):
-            """
-            \(path) belongs to another cluster than the one given by --initial-members and \
-            --cluster-token, or by --cluster-id. If the nodes have new addresses, start them with \
-            --cluster-id and --join instead of --initial-members
-            """
         case .lost(let path, let node):
             """
-            \(path) is empty, but node \(node) has taken part in this cluster: its votes and \
-            acknowledged writes are lost. It must not come back under this id
+            \(path) has no data, but node \(node) has taken part in this cluster: its votes and \
+            acknowledged writes are lost. Empty the directory, and the node joins under a new id
             """
         case .damaged(let path, let reason): "\(path): \(reason)"
         case .io(let path, let reason), .failedSync(let path, let reason): "\(path): \(reason)"
@@ -66,7 +51,6 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
 ///     identity          the node and cluster ids as text, written once
 ///     admission         the node's id and fellow members, if `--peers` found them: see `AdmissionFiles`
 ///     rescue.json       all that a restore or a new node needs, mode 0600: see `RescueFile`
-///     join              the member addresses last given with `--join`
 ///     lock              held while a node runs
 ///     admin.token       an admin token created by this node, mode 0600
 ///     admin.token.next  a token that is not registered yet: see `AdminTokenRecovery`
@@ -90,9 +74,6 @@ final class DataDirectory: Sendable {
     /// True if the node joined an existing cluster. Such a node starts without a vote in any group.
     var isJoiner: Bool { origin == .joined }
     let origin: Origin?
-    /// The cluster's ID before it was restored. Start-up options that still refer to this ID are
-    /// accepted.
-    let formerClusterID: [UInt8]?
     private let lock: Mutex<Int32?>
 
     var logPath: String { path + "/log" }
@@ -103,7 +84,6 @@ final class DataDirectory: Sendable {
     var adminTokenPath: String { path + "/admin.token" }
     var newAdminTokenPath: String { path + "/admin.token.next" }
     var foundedPath: String { path + "/founded" }
-    var joinPath: String { path + "/join" }
     var clockStepPath: String { path + "/clock-step" }
 
     /// Returns the location of a group's store in `folder`.
@@ -123,18 +103,13 @@ final class DataDirectory: Sendable {
     ///   - newNodeID: the node id to use if the directory has none yet.
     ///   - newClusterID: the 16-byte cluster id to use if the directory has none yet.
     ///   - joins: whether a new directory is for a node that joins an existing cluster.
-    ///   - expectedNode: the node that an existing directory must belong to, or nil for any node.
-    ///   - expectedCluster: the cluster that an existing directory must belong to, or nil for any
-    ///     cluster.
     /// - Throws: without changing anything, if the directory holds unrelated files, has a newer
-    ///   format, belongs to another node or cluster, is damaged or is in use.
+    ///   format, is damaged or is in use.
     init(
         path: String,
         newNodeID: NodeID,
         newClusterID: [UInt8],
-        joins: Bool = false,
-        expectedNode: NodeID? = nil,
-        expectedCluster: [UInt8]? = nil
+        joins: Bool = false
     ) throws(DataDirectoryError) {
         precondition(newClusterID.count == 16)
         self.path = path
@@ -143,19 +118,10 @@ final class DataDirectory: Sendable {
         do throws(DataDirectoryError) {
             try Self.moveRestoredIn(path)
             let known = access(identityPath, F_OK) == 0 ? try Self.readIdentity(identityPath) : nil
-            if let known, let expectedCluster,
-                ![known.cluster, known.former].contains(expectedCluster)
-            {
-                throw .otherCluster(path: path)
-            }
-            if let known, let expectedNode, known.node != expectedNode {
-                throw .otherNode(path: path, found: known.node, expected: expectedNode)
-            }
             nodeID = known?.node ?? newNodeID
             clusterID = known?.cluster ?? newClusterID
             isNew = known == nil
             origin = known == nil && joins ? .joined : known?.origin
-            formerClusterID = known?.former
             if known == nil {
                 try Self.writeIdentity(
                     identityPath,
@@ -228,7 +194,6 @@ final class DataDirectory: Sendable {
         let node: NodeID
         let cluster: [UInt8]
         let origin: Origin?
-        var former: [UInt8]?
     }
 
     /// Replaces the node's data with the complete, durable contents of `restoringPath`.
@@ -244,7 +209,7 @@ final class DataDirectory: Sendable {
     private static func moveRestoredIn(_ path: String) throws(DataDirectoryError) {
         func exists(_ name: String) -> Bool { access("\(path)/\(name)", F_OK) == 0 }
         guard exists("restored") else { return }
-        for name in ["founded", "join", "admission", "rescue.json", "clock-step", "admin.token"]
+        for name in ["founded", "admission", "rescue.json", "clock-step", "admin.token"]
         where exists(name) {
             try move(name, to: "replaced/\(name)", in: path)
         }
@@ -289,7 +254,6 @@ final class DataDirectory: Sendable {
 
             """
         if let origin = identity.origin { text += "origin \(origin)\n" }
-        if let former = identity.former { text += "former \(Hex.encode(former))\n" }
         try writeDurably(Array(text.utf8), to: path, mode: 0o644)
     }
 
@@ -364,8 +328,7 @@ final class DataDirectory: Sendable {
         return Identity(
             node: NodeID(node),
             cluster: cluster,
-            origin: values["origin"].flatMap(Origin.init),
-            former: values["former"].flatMap { Hex.decode(String($0)) }
+            origin: values["origin"].flatMap(Origin.init)
         )
     }
 

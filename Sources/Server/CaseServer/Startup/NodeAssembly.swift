@@ -147,6 +147,9 @@ final class NodeAssembly: Sendable {
         return RPCTarget(host: host, port: configuration.listenPort).description
     }
 
+    /// The address at which other nodes reach this one, once it runs with `--peers`.
+    var peerAddress: String { RPCTarget(clientAddress)?.peerAddress ?? clientAddress }
+
     /// The known host names by which clients may reach this node. They go into the certificate that
     /// the node generates.
     var hosts: [String] {

@@ -8,38 +8,33 @@ extension ChaosCluster {
     /// a power cut, it runs on a disk that loses unsynced writes. `time` is the current position in
     /// the plan, in milliseconds.
     func begin(_ slot: Slot, after time: Int) throws {
-        let id = slot.nodeID
         let named = options.namedPlan
         let forgets = named?.losesUnsynced ?? plan.losesUnsynced(slot: slot.index, from: time)
-        let data = dataDirectory(id)
+        let data = dataDirectory(slot)
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
-        let client = site.clientAddress(slot: slot.index)
-        let joining = slot.state.withLock { $0.joining }
-        var start = try NodeProcess.Options(in: directory, name: "node-\(id)")
-        start.port = SitePorts.clients
+        let peers = slots.map { "\(site.advertisedHost($0.host)):\(port)" }
+        var start = try NodeProcess.Options(in: directory, name: "node-\(slot.host)")
+        start.port = port
+        start.hasTLS = site.needsTLS
         start.arguments = [
-            "--listen-host", site.host(id), "--peer-listen-host", site.host(id),
-            "--peer-listen-port", "\(SitePorts.peers)", "--node-id", "\(id)",
-            "--advertise", "\(client.host):\(client.port)", "--shards", "\(options.shards)",
+            "--listen-host", site.host(slot.host), "--advertise", peers[slot.index],
+            "--shards", "\(options.shards)",
             // On loopback, all nodes would use the same port.
             "--operations-listen-port", "off",
         ]
         if slots.count == 1 {
             start.arguments += ["--phase-report", phaseFilePath]
         } else {
-            start.arguments += joining.isEmpty ? ["--initial-members", members] : joining
+            start.arguments += [
+                "--peers", peers.joined(separator: ","), "--cluster-secret-file", secretPath,
+            ]
+            if adminToken.isEmpty { start.arguments.append("--bootstrap") }
         }
         start.arguments += named?.arguments ?? Self.smallLimits
         if let control = named?.control { start.program = control }
         start.environment = try environment(slot, data, forgets: forgets)
-        if let certificates {
-            start.arguments += try certificates.arguments(node: id, hosts: [client.host])
-            start.hasTLS = true
-        } else {
-            start.arguments += try directory.peerSecret()
-        }
-        start.wrapper = site.wrapper(id)
-        start.errorPath = "\(directory.path)/node-\(id).errors"
+        start.wrapper = site.wrapper(slot.host)
+        start.errorPath = "\(directory.path)/node-\(slot.host).errors"
         let process = try NodeProcess.begin(start)
         slot.state.withLock { state in
             state.process = process
@@ -62,7 +57,7 @@ extension ChaosCluster {
         environment["LD_PRELOAD"] =
             (always + [forgets ? libraries.unsynced.path : nil, clock?.libraries].compactMap { $0 })
             .joined(separator: " ")
-        environment["SOURCE_ADDRESS"] = site.host(slot.nodeID)
+        environment["SOURCE_ADDRESS"] = site.host(slot.host)
         environment["DISK_ROOT"] = data
         environment["DISK_FAULTS"] = disks[slot.index].path
         if forgets { environment["UNSYNCED_ROOT"] = data }

@@ -39,16 +39,15 @@ final class ChaosCluster: Sendable {
     let plan: FaultPlan
     let journal: Journal
     private let group: MultiThreadedEventLoopGroup
-    /// The nodes' wall clocks. Empty for a named plan, whose nodes use the machine's.
+    /// The nodes' wall clocks. Empty in a run without clock faults, whose nodes use the machine's.
     let clocks: [FakeClock]
     let disks: [NodeDisk]
     let libraries: Libraries
     let options: ChaosOptions
-    /// The TLS certificates, which non-loopback hosts require. Nil on loopback.
-    let certificates: Certificates?
-    let members: String
+    /// Every node's client port.
+    let port = freePort()
+    let secretPath: String
     private let token = Locked("")
-    private let nextNodeID: Locked<UInt64>
 
     struct Libraries: Sendable {
         let source: Interposer.Library
@@ -63,14 +62,14 @@ final class ChaosCluster: Sendable {
         directory = try TemporaryDirectory()
         site =
             try options.namedPlan == nil ? Self.site(options.hosts) : LoopbackSite(isDirect: true)
-        certificates = try site.needsTLS ? Certificates(directory: directory.path + "/tls") : nil
+        secretPath = try directory.writeClusterSecret()
         fabric = Fabric(nodes: options.nodes, seed: options.seed)
         group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         proxy = Proxy(fabric: fabric, group: group)
         slots = (0..<options.nodes).map { Slot(index: $0) }
         let start = Timestamp(rawValue: Int64(Date().timeIntervalSince1970 * 1_000))
-        clocks =
-            options.namedPlan == nil ? try slots.map { _ in try FakeClock(startingAt: start) } : []
+        let movesClocks = options.faults.contains { $0.means == .clock }
+        clocks = movesClocks ? try slots.map { _ in try FakeClock(startingAt: start) } : []
         disks = try slots.map { [directory] in
             try NodeDisk(path: "\(directory.path)/disk-\($0.index + 1)")
         }
@@ -79,11 +78,6 @@ final class ChaosCluster: Sendable {
             disk: Interposer.build("disk"),
             unsynced: Interposer.build("unsynced")
         )
-        members = (1...options.nodes).map { [site] id in
-            let address = site.peerAddress(UInt64(id))
-            return "\(id)=\(address.host):\(address.port)"
-        }.joined(separator: ",")
-        nextNodeID = Locked(UInt64(options.nodes + 1))
     }
 
     private static func site(_ hosts: ChaosHosts) throws -> any Site {
@@ -100,7 +94,7 @@ final class ChaosCluster: Sendable {
 
     /// Starts all nodes concurrently and waits until they have bootstrapped the cluster.
     func found() async throws {
-        for slot in slots { try await connect(slot, clientsToo: true) }
+        for slot in slots { try await connect(slot) }
         try await withThrowingTaskGroup(of: Void.self) { group in
             for slot in slots {
                 group.addTask {
@@ -111,8 +105,19 @@ final class ChaosCluster: Sendable {
             }
             try await group.waitForAll()
         }
-        let found = try NodeProcess.adminToken(in: slots.map { dataDirectory($0.nodeID) })
+        let first = dataDirectory(slots[0])
+        let found = try NodeProcess.adminToken(in: first)
         token.withLock { $0 = found }
+        try FileManager.default.copyItem(atPath: first + "/tls/ca.pem", toPath: authorityPath)
+        guard slots.count > 1 else { return }
+        for slot in slots { try readNodeID(slot) }
+        let end = ContinuousClock.now + Self.startLimit
+        for slot in slots {
+            while try await !isSettled(at: slot) {
+                guard ContinuousClock.now < end else { throw ChaosError.noService("the founding") }
+                try await Task.sleep(for: Self.pollInterval)
+            }
+        }
     }
 
     /// Records a violation for a node that failed to run or to exit as expected.
@@ -121,19 +126,18 @@ final class ChaosCluster: Sendable {
         journal.violated(Violation(check: "nodes run", subject: subject, message: message))
     }
 
-    /// Sets up the proxy for a node. Each node ID gets its own peer address. A replacement node
-    /// keeps the client address of the node that it replaces.
-    private func connect(_ slot: Slot, clientsToo isFirst: Bool) async throws {
-        let id = slot.nodeID
-        try site.prepare(id)
-        proxy.know(.node(slot.index), at: site.host(id))
-        let own = { [site] port in Proxy.Address(host: site.host(id), port: port) }
-        guard site.peerAddress(id) != own(SitePorts.peers) else { return }
-        proxy.direct(site.peerAddress(id), to: own(SitePorts.peers))
-        proxy.direct(site.clientAddress(slot: slot.index), to: own(SitePorts.clients))
-        try await proxy.listen(for: slot.index, at: site.peerAddress(id))
-        if isFirst {
-            try await proxy.listen(for: slot.index, at: site.clientAddress(slot: slot.index))
+    /// Sets up a host, and the proxy for its client, peer and admission ports.
+    private func connect(_ slot: Slot) async throws {
+        try site.prepare(slot.host)
+        let (own, advertised) = (site.host(slot.host), site.advertisedHost(slot.host))
+        proxy.know(.node(slot.index), at: own)
+        guard advertised != own else { return }
+        for port in [port, port + 10, port + 20] {
+            try await proxy.listen(
+                for: slot.index,
+                at: Proxy.Address(host: advertised, port: port),
+                to: Proxy.Address(host: own, port: port)
+            )
         }
     }
 
@@ -153,7 +157,10 @@ final class ChaosCluster: Sendable {
         site.tearDown()
     }
 
-    func dataDirectory(_ node: UInt64) -> String { "\(directory.path)/node-\(node)" }
+    func dataDirectory(_ slot: Slot) -> String { "\(directory.path)/node-\(slot.host)" }
+
+    /// The clients' copy of the cluster's authority, which outlives every disk.
+    private var authorityPath: String { directory.path + "/ca.pem" }
 
     /// The file in which a node that is alone reports its storage operations.
     var phaseFilePath: String { directory.path + "/phases" }
@@ -193,14 +200,11 @@ final class ChaosCluster: Sendable {
         alone: Bool = false,
         _ adjust: (inout CaseClientConfiguration) -> Void = { _ in }
     ) throws -> CaseClient {
-        let all = slots.map { slot in
-            let address = site.clientAddress(slot: slot.index)
-            return CaseEndpoint(host: address.host, port: address.port)
-        }
+        let all = slots.map { CaseEndpoint(host: site.advertisedHost($0.host), port: port) }
         let turned = Array(all[first...] + all[..<first])
         var configuration = CaseClientConfiguration(
             endpoints: alone ? [all[first]] : turned,
-            security: certificates.map { .tls(roots: $0.roots) } ?? .plaintext,
+            security: site.needsTLS ? .tls(roots: authorityPath) : .plaintext,
             token: token,
             deadline: Stage.deadline,
             attemptDeadline: .milliseconds(1_500),
@@ -210,29 +214,26 @@ final class ChaosCluster: Sendable {
         return try CaseClient(configuration)
     }
 
-    // MARK: Replacing a node
+    // MARK: Members
 
-    func takeNodeID() -> UInt64 {
-        nextNodeID.withLock { next in
-            defer { next += 1 }
-            return next
-        }
+    /// Notes the id that the cluster has given to a node, unless that node is still empty.
+    func readNodeID(_ slot: Slot) throws {
+        let path = dataDirectory(slot) + "/identity"
+        guard FileManager.default.fileExists(atPath: path),
+            let line = try String(contentsOfFile: path, encoding: .utf8).firstMatch(
+                of: /node (\d+)/
+            ),
+            let id = UInt64(line.1)
+        else { return }
+        slot.state.withLock { $0.nodeID = id }
     }
 
-    /// Replaces the node in `slot` with node `id`, which must already have been added to the
-    /// cluster.
-    func replace(_ slot: Slot, by id: UInt64, _ added: AddNodeResponse) async throws {
-        let lost = slot.nodeID
-        let others = added.nodes.filter { $0.nodeID != lost }
-            .map { "\($0.nodeID)=\($0.peerAddress)" }.joined(separator: ",")
-        slot.state.withLock { state in
-            state.nodeID = id
-            state.joining = ["--cluster-id", added.clusterID, "--join", others]
-        }
-        try await connect(slot, clientsToo: false)
-    }
-
-    func forgetDisk(of node: UInt64) throws {
-        try FileManager.default.removeItem(atPath: dataDirectory(node))
+    /// Whether a node answers that the present nodes are the members, and have all their replicas.
+    func isSettled(at slot: Slot) async throws -> Bool {
+        let admin = try client(token: adminToken, first: slot.index, alone: true)
+        // Faults may keep the node from answering. The caller asks again.
+        let status = try? await admin.cluster.status()
+        await admin.shutdown()
+        return status?.isSettled(on: slots.map(\.nodeID)) == true
     }
 }

@@ -65,16 +65,7 @@ struct NamespaceSite: Site {
 
     func wrapper(_ node: UInt64) -> [String] { [Self.tool, "netns", "exec", name(node)] }
     func host(_ node: UInt64) -> String { "10.\(run).\(node).2" }
-
-    func peerAddress(_ node: UInt64) -> Proxy.Address {
-        Proxy.Address(host: near(node), port: SitePorts.peers)
-    }
-
-    /// Returns the address at which clients reach the node at index `slot`. A replacement node
-    /// keeps the address of the node that it replaces.
-    func clientAddress(slot: Int) -> Proxy.Address {
-        Proxy.Address(host: near(UInt64(slot + 1)), port: SitePorts.clients)
-    }
+    func advertisedHost(_ node: UInt64) -> String { near(node) }
 
     func tearDown() {
         for node in made.withLock({ $0 }) {

@@ -4,12 +4,12 @@ import ProcessSupport
 
 /// The hosts that nodes run on: their addresses, and how to start a program there.
 ///
-/// A node listens on its own host, but clients and peers reach it through the proxy. A replacement
-/// node gets a new peer address, but keeps the client address of the node that it replaces.
+/// A node listens on its own host, but clients and peers reach it through the proxy. Its name is
+/// the proxy's address. Hosts are numbered from 1, and outlive their nodes.
 protocol Site: Sendable {
     /// A description of how the nodes are hosted, for the test report.
     var summary: String { get }
-    /// Whether nodes must use TLS.
+    /// Whether clients must use TLS.
     var needsTLS: Bool { get }
     /// Creates the host for a node.
     func prepare(_ node: UInt64) throws
@@ -17,19 +17,10 @@ protocol Site: Sendable {
     func wrapper(_ node: UInt64) -> [String]
     /// A node's own address.
     func host(_ node: UInt64) -> String
-    /// Returns the address where the proxy accepts peer connections for a node.
-    func peerAddress(_ node: UInt64) -> Proxy.Address
-    /// Returns the address where the proxy accepts client connections for the node at position
-    /// `slot` in the cluster.
-    func clientAddress(slot: Int) -> Proxy.Address
+    /// The address where the proxy accepts connections for a node.
+    func advertisedHost(_ node: UInt64) -> String
     /// Removes all hosts.
     func tearDown()
-}
-
-/// Ports that every node and the proxy listen at.
-enum SitePorts {
-    static let clients = 7_400
-    static let peers = 7_411
 }
 
 /// Gives each node its own loopback address, which is also the source address of its calls. Needs
@@ -45,11 +36,6 @@ struct LoopbackSite: Site {
     func prepare(_ node: UInt64) throws {}
     func wrapper(_ node: UInt64) -> [String] { [] }
     func host(_ node: UInt64) -> String { "127.\(run).1.\(node)" }
-    func peerAddress(_ node: UInt64) -> Proxy.Address {
-        Proxy.Address(host: "127.\(run).\(isDirect ? 1 : 2).\(node)", port: SitePorts.peers)
-    }
-    func clientAddress(slot: Int) -> Proxy.Address {
-        Proxy.Address(host: "127.\(run).\(isDirect ? 1 : 3).\(slot + 1)", port: SitePorts.clients)
-    }
+    func advertisedHost(_ node: UInt64) -> String { "127.\(run).\(isDirect ? 1 : 2).\(node)" }
     func tearDown() {}
 }

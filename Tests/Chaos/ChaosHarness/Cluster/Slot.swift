@@ -7,8 +7,6 @@ import ProcessSupport
 final class Slot: Sendable {
     struct State: Sendable {
         var nodeID: UInt64
-        /// The arguments with which a replacement node joins. Empty for an initial member.
-        var joining: [String] = []
         var process: NodeProcess?
         /// Whether the node loses its unsynced writes when it is killed.
         var forgets = false
@@ -34,6 +32,8 @@ final class Slot: Sendable {
         state = Locked(State(nodeID: UInt64(index + 1)))
     }
 
+    /// The number of the position's host.
+    var host: UInt64 { UInt64(index + 1) }
     var nodeID: UInt64 { state.withLock { $0.nodeID } }
     var process: NodeProcess? { state.withLock { $0.process } }
     var isOver: Bool { state.withLock { $0.isOver } }

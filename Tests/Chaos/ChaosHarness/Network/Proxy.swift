@@ -2,7 +2,7 @@ import NIOCore
 import NIOPosix
 import ProcessSupport
 
-/// Proxies all traffic. It has two listeners per node, one for peers and one for clients, and
+/// Proxies all traffic. It has a listener for each of a node's ports, and
 /// identifies callers by their source address.
 final class Proxy: Sendable {
     /// An address and a port.
@@ -15,9 +15,6 @@ final class Proxy: Sendable {
     private let group: any EventLoopGroup
     /// Maps source addresses to callers.
     private let parties = Locked<[String: Party]>([:])
-    /// Maps each listener to the address that it forwards to. A target changes when its node is
-    /// replaced.
-    private let targets = Locked<[Address: Address]>([:])
     private let listeners = Locked<[any Channel]>([])
 
     init(fabric: Fabric, group: any EventLoopGroup) {
@@ -28,13 +25,8 @@ final class Proxy: Sendable {
     /// Registers `host` as the source address of `party`. Unregistered addresses count as clients.
     func know(_ party: Party, at host: String) { parties.withLock { $0[host] = party } }
 
-    /// Forwards future connections on `listener` to `target`.
-    func direct(_ listener: Address, to target: Address) {
-        targets.withLock { $0[listener] = target }
-    }
-
     /// Starts accepting connections for a node.
-    func listen(for node: Int, at address: Address) async throws {
+    func listen(for node: Int, at address: Address, to target: Address) async throws {
         let bootstrap = ServerBootstrap(group: group)
             .serverChannelOption(.backlog, value: 256)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
@@ -42,18 +34,17 @@ final class Proxy: Sendable {
             .childChannelOption(.socketOption(.tcp_nodelay), value: 1)
             .childChannelInitializer { [self] channel in
                 channel.eventLoop.makeCompletedFuture {
-                    try take(channel, for: .node(node), at: address)
+                    try take(channel, for: .node(node), to: target)
                 }
             }
         let channel = try await bootstrap.bind(host: address.host, port: address.port).get()
         listeners.withLock { $0.append(channel) }
     }
 
-    private func take(_ caller: any Channel, for callee: Party, at listener: Address) throws {
+    private func take(_ caller: any Channel, for callee: Party, to target: Address) throws {
         let host = caller.remoteAddress?.ipAddress ?? ""
         let party = parties.withLock { $0[host] } ?? .clients
-        guard let target = targets.withLock({ $0[listener] }),
-            let there = fabric.link(party, callee), let back = fabric.link(callee, party)
+        guard let there = fabric.link(party, callee), let back = fabric.link(callee, party)
         else {
             caller.close(promise: nil)
             return

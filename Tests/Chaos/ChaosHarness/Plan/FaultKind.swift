@@ -50,7 +50,7 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
     case diskSlow = "disk-slow"
     /// One node's disk syncs fail. The node must stop with the exit code for a disk failure.
     case syncFails = "sync-fails"
-    /// One node loses its disk. A new node with a new ID replaces it.
+    /// One node's disk is emptied. The node must rejoin by itself, under a new ID.
     case wipe
 
     /// Maps each group name on the command line to its fault kinds.

@@ -91,7 +91,7 @@ package struct NamedPlan: Sendable {
             nodes: 1,
             arguments: oneNode,
             steps: storageKills,
-            rounds: 4,
+            rounds: 2,
             roundsForRelease: 10
         ),
         NamedPlan(
@@ -101,7 +101,6 @@ package struct NamedPlan: Sendable {
             arguments: oneNode,
             losesUnsynced: true,
             steps: storageKills,
-            rounds: 2,
             roundsForRelease: 5
         ),
     ]

@@ -65,9 +65,9 @@ package struct ChaosOptions: Sendable {
 package enum ChaosHosts: String, CaseIterable, Sendable {
     /// Uses network namespaces if this process may create them, otherwise loopback addresses.
     case best
-    /// Nodes run in network namespaces and use TLS.
+    /// Nodes run in network namespaces and clients use TLS.
     case namespaces
-    /// Each node has its own loopback address, without TLS.
+    /// Each node has its own loopback address, and only peers use TLS.
     case loopback
 }
 

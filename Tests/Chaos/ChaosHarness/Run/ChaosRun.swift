@@ -93,22 +93,21 @@ package struct ChaosRun: Sendable {
         try Task.checkCancellation()
         progress("all faults removed; checking the results")
         await cluster.heal()
-        let healedAt = ContinuousClock.now
         do {
             let term = options.namedPlan == nil ? try await systemTerm(stage) : nil
+            let night = try await lastNight(stage)?.number ?? 0
             for (name, workload) in workloads {
                 let found = try await workload.check(stage)
                 for violation in found { journal.violated(violation) }
                 progress("\(name): \(workload.summary); \(found.count) violations")
             }
+            if term != nil { try await awaitNight(after: night, stage) }
             for violation in try await FinalChecks(stage).violations() {
                 journal.violated(violation)
             }
             await stage.shutdown()
-            if let term {
-                try await checkFencing(cluster, FencingCheck(term: term), since: healedAt)
-            }
             await cluster.stopAll()
+            if let term { try checkFencing(cluster, FencingCheck(term: term)) }
         } catch {
             journal.violated(
                 Violation(check: "service", subject: "the healed cluster", message: "\(error)")
@@ -138,22 +137,28 @@ package struct ChaosRun: Sendable {
         return Term(highest)
     }
 
-    /// How long to wait for the coordinator's epoch to reach every shard. The periodic archive job
-    /// carries the epoch to all shards, so the wait covers two intervals of that job plus the time
-    /// for one run.
-    static let fencedAfter = Duration.seconds(15)
+    private func lastNight(_ stage: Stage) async throws -> Night? {
+        let admin = try stage.client("admin")
+        return try await stage.insist("the nights") {
+            try await admin.cluster.nights(count: 1).first
+        }
+    }
 
-    private func checkFencing(
-        _ cluster: ChaosCluster,
-        _ check: FencingCheck,
-        since healedAt: ContinuousClock.Instant
-    ) async throws {
-        let rest = Self.fencedAfter - (ContinuousClock.now - healedAt)
-        if rest > .zero { await cluster.pause(rest) }
-        await cluster.stopAll()
+    /// Waits for a whole later run of the nightly job, which carries the coordinator's epoch to every
+    /// shard.
+    private func awaitNight(after number: UInt64, _ stage: Stage) async throws {
+        let end = ContinuousClock.now + FinalChecks.levelLimit
+        while ContinuousClock.now < end {
+            if let last = try await lastNight(stage), last.number > number, last.finished { return }
+            try await Task.sleep(for: Self.pollInterval)
+        }
+        throw ChaosError.noService("the nightly job")
+    }
+
+    private func checkFencing(_ cluster: ChaosCluster, _ check: FencingCheck) throws {
         for slot in cluster.slots {
             let epochs = try FencingCheck.epochs(
-                dataDirectory: cluster.dataDirectory(slot.nodeID),
+                dataDirectory: cluster.dataDirectory(slot),
                 shards: options.shards
             )
             for violation in check.violations(node: slot.nodeID, epochs: epochs) {

@@ -1,4 +1,5 @@
 import CaseClient
+import Foundation
 import Glibc
 import ProcessSupport
 
@@ -145,59 +146,24 @@ struct FaultPerformer: Sendable {
 
     // MARK: A lost disk
 
+    /// Empties a node's disk, and starts the node with the same options. No admin takes part.
     private func wipe(_ slot: Slot, _ fault: PlannedFault) async throws {
         let lost = slot.nodeID
         await cluster.kill(slot)
-        try cluster.forgetDisk(of: lost)
+        try FileManager.default.removeItem(atPath: cluster.dataDirectory(slot))
         await last(fault)
-        let admin = try cluster.client(
-            token: cluster.adminToken,
-            first: (slot.index + 1) % cluster.slots.count
-        )
-        let id = cluster.takeNodeID()
-        let peer = cluster.site.peerAddress(id)
-        let added = try await insisting(fault) {
-            try await admin.cluster.addNode(
-                id,
-                peerAddress: "\(peer.host):\(peer.port)",
-                replacing: lost
-            )
-        }
-        try await cluster.replace(slot, by: id, added)
-        try cluster.begin(slot, after: journal.faultTime)
-        _ = try await insisting(fault) {
-            guard slot.process != nil else {
-                try cluster.begin(slot, after: journal.faultTime)
-                return false
+        let end = ContinuousClock.now + Self.replacementLimit
+        repeat {
+            guard ContinuousClock.now < end else {
+                throw ChaosError.noService("\(fault.summary) takes too long")
             }
-            return try await admin.cluster.nodeProgress(id).done
-        } until: {
-            $0
-        }
-        journal.count(.replaced)
-        await admin.shutdown()
-    }
-
-    /// Retries `call` until it succeeds or times out, because other faults may make it fail.
-    private func insisting<Value: Sendable>(
-        _ fault: PlannedFault,
-        _ call: @Sendable () async throws -> Value,
-        until isDone: (Value) -> Bool = { _ in true }
-    ) async throws -> Value {
-        let clock = ContinuousClock()
-        let end = clock.now + Self.replacementLimit
-        while true {
-            do {
-                let value = try await call()
-                if isDone(value) { return value }
-                guard clock.now < end else {
-                    throw ChaosError.noService("\(fault.summary) takes too long")
-                }
-            } catch let error as CaseClientError {
-                guard clock.now < end else { throw error }
-            }
+            // A disk fault may stop the node again.
+            if slot.process == nil { try cluster.begin(slot, after: journal.faultTime) }
             await cluster.pause(ChaosCluster.pollInterval * 3)
-        }
+            try cluster.readNodeID(slot)
+        } while try await !cluster.isSettled(at: slot)
+        guard slot.nodeID > lost else { return cluster.blame(slot, "kept its id without its disk") }
+        journal.count(.replaced)
     }
 
     // MARK: Links

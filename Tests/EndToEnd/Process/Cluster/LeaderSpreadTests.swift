@@ -1,4 +1,5 @@
 import CaseClient
+import ProcessSupport
 import Testing
 
 /// Goal: all nodes lead the same number of shards, also after a node was down.
@@ -12,11 +13,11 @@ struct LeaderSpreadTests {
         let nodes = try await LocalCluster(["--shards", "\(Self.shards)"])
         let load = try await nodes.load(workers: Self.workers, shards: Self.shards)
         // Leadership must become balanced regardless of the first election results.
-        while try await led(nodes, at: 1) != [2, 2, 2] {}
+        try await eventually { try await led(nodes, at: 1) == [2, 2, 2] }
         try await nodes.kill(1)
-        while try await led(nodes, at: 2)[0] > 0 {}
+        try await eventually { try await led(nodes, at: 2)[0] == 0 }
         try await nodes.start(1)
-        while try await led(nodes, at: 2) != [2, 2, 2] {}
+        try await eventually { try await led(nodes, at: 2) == [2, 2, 2] }
         await load.stop()
         #expect(load.total.firstErrors.isEmpty)
         try await nodes.expectEqualReplicas()

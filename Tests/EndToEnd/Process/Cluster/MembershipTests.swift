@@ -22,21 +22,43 @@ struct MembershipTests {
         return try await CommentLoad(client, workers: Self.workers)
     }
 
+    @Test func aNodeWithoutOptionsGrowsIntoACluster() async throws {
+        let alone = try NodeProcess.Options(["--shards", "2"], hasTLS: true)
+        let first = try await NodeProcess.start(alone)
+        let reader = try await first.enrol("sam", .supervisor)
+        let receipt = try await reader.cases.create(.entered("before anybody came"))
+        await reader.shutdown()
+        try await first.stop()
+        let all = try [alone, .init(hasTLS: true), .init(hasTLS: true)]
+        let peers = all.map { "127.0.0.1:\($0.port)" }.joined(separator: ",")
+        let secret = try alone.directory.writeClusterSecret()
+        var nodes: [NodeProcess] = []
+        for var options in all {
+            options.arguments += ["--peers", peers, "--cluster-secret-file", secret]
+            nodes.append(try await NodeProcess.start(options))
+        }
+        let client = try nodes[2].client(token: reader.token)
+        try await eventually { try await client.cluster.status().isSettled(on: [1, 2, 3]) }
+        try await nodes[0].stop()
+        #expect(try await client.cases.get(receipt.caseID).version == 1)
+        await client.shutdown()
+        try await alone.expectRefusal(78, saying: ["--peers: is required"])
+        for node in nodes.dropFirst() { try await node.stop() }
+    }
+
     @Test func oneNodeWithDataBecomesThreeUnderLoad() async throws {
         let cluster = try await LocalCluster(of: 1, Self.smallLimits)
         let load = try await load(cluster)
         await load.advance(by: 500)
         try await cluster.join(2)
-        let second = try await cluster.waitUntilDone(2)
         // With two nodes, only one is a voter, so losing the other causes no outage.
-        #expect(second.waitsForThird)
-        #expect(second.groups.allSatisfy { $0.role == .learner })
-        try await cluster.join(3)
-        for id in UInt64(2)...3 {
-            let done = try await cluster.waitUntilDone(id)
-            #expect(done.groups.count == 17)
-            #expect(done.groups.allSatisfy { $0.role == .voter })
+        try await eventually {
+            try await cluster.status(at: 2).groups.allSatisfy {
+                $0.held && $0.voters == [1] && $0.learners == [2]
+            }
         }
+        try await cluster.join(3)
+        try await cluster.settle(on: [1, 2, 3])
         await load.advance(by: 500)
         await load.stop()
         #expect(load.total.retried == 0, "an error reached a client that tries three times")
@@ -66,16 +88,17 @@ struct MembershipTests {
         let cluster = try await LocalCluster(of: 5, ["--shards", "4"])
         let before = try await cluster.enrol("sam", .supervisor)
         let made = try await before.cases.create(.entered("made before the move"))
-        try await cluster.move()
+        let identity = try await cluster.status().clusterID
+        try await cluster.stopAll()
+        for id in cluster.ids { try cluster.plan(id) }
+        try await cluster.startAll()
         let after = try cluster.client(token: before.token)
         #expect(try await after.cases.get(made.caseID).version == 1)
         _ = try await after.cases.execute(.comment("read after it"), on: made.caseID)
-        // Wait until the cluster has recorded the new addresses. A node whose options still list
-        // the old addresses relies on that record to find its peers.
-        var addresses: Set<String> = []
-        while addresses.count < 5 {
-            addresses = Set(try await cluster.status().nodes.filter(\.alive).map(\.address))
-        }
+        try await cluster.settle(on: cluster.ids)
+        let status = try await cluster.status()
+        let peers = try cluster.ids.map { "127.0.0.1:\(try cluster.options($0).port + 10)" }
+        #expect(status.clusterID == identity && status.nodes.map(\.peerAddress) == peers)
         try await cluster.stopAll()
     }
 
@@ -92,7 +115,7 @@ struct MembershipTests {
             try await cluster.kill(victim)
             try await cluster.start(victim)
         }
-        for id in UInt64(2)...3 { _ = try await cluster.waitUntilDone(id) }
+        try await cluster.settle(on: [1, 2, 3])
         await load.advance(by: 300)
         try await cluster.finish(load)
     }
@@ -100,31 +123,21 @@ struct MembershipTests {
     /// Goal: a node that lost its disk is replaced under load. It cannot return with its old ID,
     /// either with the old disk or with an empty one.
     @Test func aLostNodeIsReplacedUnderLoad() async throws {
-        let cluster = try await LocalCluster(of: 1, Self.smallLimits)
-        try await cluster.join(2, 3)
-        for id in UInt64(2)...3 { _ = try await cluster.waitUntilDone(id) }
+        let cluster = try await LocalCluster(Self.smallLimits)
         let load = try await load(cluster)
         await load.advance(by: 300)
         try await cluster.kill(2)
-        let disk = try cluster.options(2).dataDirectory
-        try FileManager.default.moveItem(atPath: disk, toPath: disk + ".kept")
         await load.advance(by: 300)
-        try await cluster.admit(4, replacing: 2)
-        // The node lost its record of Raft votes with its disk. It must not restart under the same
-        // ID, because it could vote twice in one term.
-        let wiped = try await #require(throws: NodeProcess.Failed.self) {
-            try await cluster.start(2)
-        }
-        #expect(wiped.errors.contains("node 2 has taken part in this cluster"), "\(wiped)")
+        // An empty node under the same name has lost its record of Raft votes. It must get a new ID,
+        // because it could otherwise vote twice in one term.
+        try cluster.plan(4, port: cluster.options(2).port)
         try await cluster.start(4)
         // One node is already down, so killing the coordinator leaves no quorum. Replacing the lost
         // node must continue once the coordinator has restarted.
         let coordinator = try await cluster.status().coordinator
         try await cluster.kill(coordinator)
         try await cluster.start(coordinator)
-        let progress = try await cluster.waitUntilDone(4)
-        #expect(progress.replacing == 0)
-        #expect(progress.groups.allSatisfy { $0.role == .voter })
+        try await cluster.settle(on: [1, 3, 4])
         await load.advance(by: 300)
         try await load.expectIntact()
         let status = try await cluster.status()
@@ -132,16 +145,13 @@ struct MembershipTests {
         #expect(status.groups.allSatisfy { $0.voters == [1, 3, 4] && $0.learners.isEmpty })
         try await cluster.expectEqualReplicas()
         // With its old disk, the node learns that it was removed, reports this and exits.
-        try FileManager.default.removeItem(atPath: disk)
-        try FileManager.default.moveItem(atPath: disk + ".kept", toPath: disk)
+        try cluster.plan(2)
         let refused = await thrown(NodeProcess.Failed.self) { try await cluster.start(2) }
         if let refused {
             #expect(refused.status == 77, "\(refused)")
         } else {
             #expect(try await cluster.exit(2) == 77)
         }
-        let gone = await refusal { try await cluster.admin().cluster.nodeProgress(2) }
-        #expect(gone?.code == .notFound)
         try await cluster.stopAll()
     }
 
@@ -154,7 +164,6 @@ struct MembershipTests {
         )
         let load = try await load(cluster)
         await load.advance(by: 300)
-        for id in UInt64(1)...5 { _ = try await cluster.waitUntilDone(id) }
         let map = try await cluster.status().groups.map(\.voters)
         #expect(map[0] == [1, 2, 3, 4, 5])
         #expect(map.dropFirst().allSatisfy { $0.count == 3 })
@@ -177,7 +186,7 @@ struct MembershipTests {
             try await everythingIsAnswered(by: id, cluster)
         }
         // Kill two nodes such that no shard loses more than one of its three replicas.
-        let victims = try #require(Self.apart(map.dropFirst()))
+        let victims = try #require(try await cluster.status().nodesApart)
         for id in victims { try await cluster.kill(id) }
         await load.advance(by: 300)
         for id in UInt64(1)...5 where !victims.contains(id) {
@@ -186,17 +195,6 @@ struct MembershipTests {
         for id in victims { try await cluster.start(id) }
         await load.advance(by: 300)
         try await cluster.finish(load)
-    }
-
-    /// Returns two nodes that have no shard in common.
-    private static func apart(_ shards: ArraySlice<[UInt64]>) -> [UInt64]? {
-        for first in UInt64(1)...4 {
-            for second in (first + 1)...5
-            where !shards.contains(where: { $0.contains(first) && $0.contains(second) }) {
-                return [first, second]
-            }
-        }
-        return nil
     }
 
     /// Makes every kind of call through one node, on cases of both shards.

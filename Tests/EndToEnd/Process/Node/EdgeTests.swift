@@ -1,5 +1,6 @@
 import CaseClient
 import Foundation
+import HTTP2Server
 import ProcessSupport
 import Testing
 
@@ -31,7 +32,6 @@ struct EdgeTests {
             Content-Type: application/x-www-form-urlencoded\r\nContent-Length: 1000000\r\n\r\ntoken=
             """
         var strangers: [RawSocket] = []
-        var slowest = Duration.zero
         for round in 0..<descriptors / 8 {
             for port in [desk, desk, desk, options.port, options.port, options.port + 90] {
                 strangers.append(try RawSocket(port: port))
@@ -41,9 +41,7 @@ struct EdgeTests {
                 slow.send(Array(form.utf8))
                 strangers.append(slow)
             }
-            let began = ContinuousClock.now
             #expect(try anna.status("/desk/mine") == "200", "round \(round)")
-            slowest = max(slowest, ContinuousClock.now - began)
         }
         #expect(strangers.count > descriptors)
         #expect(strangers[0].isClosedByPeer(), "the one that was silent longest")
@@ -52,7 +50,6 @@ struct EdgeTests {
         let ready = try RawSocket(port: options.port + 90)
         ready.send(Array("GET /readyz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n".utf8))
         #expect(String(decoding: ready.receive(), as: UTF8.self).hasPrefix("HTTP/1.1 200"))
-        print("\(strangers.count) strangers, \(descriptors) descriptors: slowest page \(slowest)")
         try await cast.node.stop()
     }
 
@@ -72,8 +69,13 @@ struct EdgeTests {
         for port in ports { before.append(try await certificate(port: port)) }
         for node in nodes {
             let folder = node.options.dataDirectory + "/tls"
-            let renewed = try await Command.run("casectl", ["tls", "renew", "--directory", folder])
-            #expect(renewed.status == 0, "\(renewed)")
+            let authority = try CertificateAuthority(
+                certificatePEM: Array(Data(contentsOf: URL(filePath: folder + "/ca.pem"))),
+                keyPEM: Array(Data(contentsOf: URL(filePath: folder + "/ca.key")))
+            )
+            let file = URL(filePath: folder + "/node.pem")
+            let renewed = try authority.extendIfDue(Array(Data(contentsOf: file)), days: 3_000)
+            try Data(#require(renewed)).write(to: file, options: .atomic)
         }
         for (port, old) in zip(ports, before) {
             while try await certificate(port: port) == old {

@@ -232,8 +232,7 @@ struct HostileWireTests {
             issued = try await scene.cast.admin.directory.issueToken(for: "anna", lifetime: "1s")
             client = try scene.cast.node.client(token: issued.secret)
         }
-        let deadline = ContinuousClock.now + .seconds(10)
-        while ContinuousClock.now < deadline, await refused() != .unauthenticated {}
+        try await eventually { await refused() == .unauthenticated }
         return issued.secret
     }
 

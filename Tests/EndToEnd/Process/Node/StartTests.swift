@@ -35,7 +35,7 @@ struct StartTests {
         let mode = try FileManager.default.attributesOfItem(atPath: tokenPath)[.posixPermissions]
         #expect(mode as? Int == 0o600)
 
-        let token = try NodeProcess.adminToken(in: [data])
+        let token = try NodeProcess.adminToken(in: data)
         let endpoint = CaseEndpoint(host: "127.0.0.1", port: port)
         let client = try CaseClient(
             CaseClientConfiguration(
@@ -76,18 +76,14 @@ struct StartTests {
         let options = try NodeProcess.Options(["--shards", "4"])
         var node = try await NodeProcess.start(options)
         let load = try await CommentLoad(node.enrol("load", .agent), workers: 32)
-        var times: [String] = []
         for _ in 0..<3 {
             await load.advance(by: 150)
-            let began = ContinuousClock.now
             try await node.stop()
-            times.append((ContinuousClock.now - began).inMilliseconds)
             node = try await NodeProcess.start(options)
         }
         await load.advance(by: 32)
         try await load.expectIntact()
         try await node.stop()
-        print("stops under load after \(times); acknowledged \(load.total.acknowledged), all there")
     }
 
     // MARK: Directories that are not its own

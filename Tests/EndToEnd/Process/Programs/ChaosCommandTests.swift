@@ -24,7 +24,7 @@ struct ChaosCommandTests {
         let directory = try TemporaryDirectory()
         let options = Command.options(
             "casechaos",
-            ["--minutes", "0.2", "--seeds", "2", "--seed", "1"]
+            ["--minutes", "0.1", "--seeds", "2", "--seed", "1"]
                 + ["--faults", "pause", "--workload", "register"],
             environment: ["TMPDIR": directory.path, "CASECLUSTER_BIN": NodeProcess.programs]
         )

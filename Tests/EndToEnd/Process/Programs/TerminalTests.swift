@@ -19,12 +19,16 @@ import Testing
     /// `cluster status --wait` waits for the node to start. Other commands fail immediately if no
     /// node is running.
     @Test func firstCommandWaitsForTheNodeAndOthersFailFast() async throws {
-        let clock = ContinuousClock()
-        let begin = clock.now
-        let early = try await casectl("case", "list", "--plaintext", without: "CASECTL_TOKEN_FILE")
+        // A command that waited for its timeout would outlast the test.
+        let early = try await casectl(
+            "case",
+            "list",
+            "--plaintext",
+            "--timeout",
+            "10m",
+            without: "CASECTL_TOKEN_FILE"
+        )
         #expect(early.status == 69 && early.errors.contains("is a node running"), "\(early)")
-        // Allow one second, plus another for a busy machine.
-        #expect(clock.now - begin < .seconds(2))
         async let waiting = casectl("cluster", "status", "--wait", "30s")
         let node = try await NodeProcess.start(options)
         let status = try await waiting

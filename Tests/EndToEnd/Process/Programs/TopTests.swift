@@ -111,7 +111,7 @@ struct TopTests {
 
     @Test(arguments: ["q", "^C"])
     func terminalIsRedrawnAndRestored(key: String) async throws {
-        let nodes = try await LocalCluster(["--shards", "4"])
+        let nodes = try await LocalCluster(of: 1, ["--shards", "4"])
         var script = Command.python(
             "terminal.py",
             key,

@@ -3,8 +3,8 @@ import Foundation
 import ProcessSupport
 import Testing
 
-/// A cluster of real node processes on the loopback interface, without TLS. Tests refer to the
-/// nodes by ID.
+/// A cluster of real node processes on the loopback interface, formed with `--peers`. Clients use
+/// no TLS. Tests refer to the nodes by ID.
 final class LocalCluster: Sendable {
     /// Returns extra environment variables for starting the node with this data directory.
     typealias Environment = @Sendable (_ dataDirectory: String) throws -> [String: String]
@@ -16,7 +16,7 @@ final class LocalCluster: Sendable {
     private let running = Locked<[UInt64: NodeProcess]>([:])
     private let clients = Locked<[CaseClient]>([])
 
-    /// Bootstraps a cluster. The initial nodes start concurrently, because none accepts clients
+    /// Bootstraps a cluster. The founders start concurrently, because none accepts clients
     /// until there is a quorum.
     init(
         of count: UInt64 = 3,
@@ -24,13 +24,15 @@ final class LocalCluster: Sendable {
         environment: @escaping Environment = { _ in [:] }
     ) async throws {
         directory = try TemporaryDirectory()
-        self.arguments = try directory.peerSecret() + arguments
+        self.arguments = try ["--cluster-secret-file", directory.writeClusterSecret()] + arguments
         self.environment = environment
-        let members = Self.newPeerAddresses(Array(1...count))
-        for id in 1...count {
-            try plan(id, count == 1 ? [] : ["--node-id", "\(id)", "--initial-members", members])
-        }
+        // Founders get their ids in the order of their addresses.
+        let ports = (0..<min(count, 3)).map { _ in freePort() }.sorted()
+        for (id, port) in zip(UInt64(1)..., ports) { try plan(id, port: port) }
         try await startAll()
+        guard count > 1 else { return }
+        for id in (1...count).dropFirst(3) { try await join(id) }
+        try await settle(on: ids)
     }
 
     var ids: [UInt64] { planned.value.keys.sorted() }
@@ -41,41 +43,19 @@ final class LocalCluster: Sendable {
 
     // MARK: Members
 
-    private static func newPeerAddresses(_ ids: [UInt64]) -> String {
-        ids.map { "\($0)=127.0.0.1:\(freePort())" }.joined(separator: ",")
-    }
-
-    private func plan(_ id: UInt64, _ own: [String]) throws {
-        let options = try NodeProcess.Options(own + arguments, in: directory, name: "node-\(id)")
+    /// Gives a node an address for its next start. An empty node gets the cluster's next id.
+    func plan(_ id: UInt64, port: Int = freePort()) throws {
+        var options = try NodeProcess.Options(arguments, in: directory, name: "node-\(id)")
+        options.port = port
         planned.withLock { $0[id] = options }
     }
 
-    /// Adds a node to the cluster's membership, so that it can be started.
-    func admit(_ id: UInt64, replacing lost: UInt64 = 0) async throws {
-        let address = "127.0.0.1:\(freePort())"
-        let added = try await admin().cluster.addNode(id, peerAddress: address, replacing: lost)
-        let join = added.nodes.filter { $0.nodeID != lost }
-            .map { "\($0.nodeID)=\($0.peerAddress)" }.joined(separator: ",")
-        try plan(id, ["--node-id", "\(id)", "--cluster-id", added.clusterID, "--join", join])
-    }
-
-    /// Admits and starts new nodes, one after the other.
+    /// Starts empty nodes, one after the other.
     func join(_ ids: UInt64...) async throws {
         for id in ids {
-            try await admit(id)
+            try plan(id)
             try await start(id)
         }
-    }
-
-    /// Stops all nodes and restarts them with new peer and client addresses.
-    func move() async throws {
-        let cluster = try await status().clusterID
-        try await stopAll()
-        let join = Self.newPeerAddresses(ids)
-        for id in ids {
-            try plan(id, ["--node-id", "\(id)", "--cluster-id", cluster, "--join", join])
-        }
-        try await startAll()
     }
 
     // MARK: Starts and ends
@@ -86,6 +66,8 @@ final class LocalCluster: Sendable {
         let data = options.dataDirectory
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
         options.environment = try environment(data)
+        let peers = Set(planned.value.values.map { "127.0.0.1:\($0.port)" })
+        options.arguments += ["--peers", peers.joined(separator: ","), "--bootstrap"]
         let node = try NodeProcess.begin(options)
         running.withLock { $0[id] = node }
         return node
@@ -138,7 +120,7 @@ final class LocalCluster: Sendable {
     // MARK: Clients
 
     var adminToken: String {
-        get throws { try NodeProcess.adminToken(in: planned.value.values.map(\.dataDirectory)) }
+        get throws { try NodeProcess.adminToken(in: options(1).dataDirectory) }
     }
 
     /// Returns a client for the given nodes, or for all nodes if `ids` is empty.
@@ -188,12 +170,15 @@ final class LocalCluster: Sendable {
         NodeRoles(try await status(at: id), nodes: ids)
     }
 
-    /// Polls until the node has finished joining. There is no event to wait for.
-    func waitUntilDone(_ id: UInt64) async throws -> NodeProgressResponse {
-        let admin = try admin()
-        while true {
-            let progress = try await admin.cluster.nodeProgress(id)
-            if progress.done { return progress }
+    /// Polls until these nodes are the members, have their replicas, and know each other's addresses.
+    func settle(on ids: [UInt64]) async throws {
+        let addresses = try ids.map { "127.0.0.1:\(try options($0).port)" }
+        for id in ids {
+            try await eventually {
+                let status = try await status(at: id)
+                return status.isSettled(on: ids) && status.nodes.allSatisfy(\.alive)
+                    && status.nodes.map(\.address) == addresses
+            }
         }
     }
 

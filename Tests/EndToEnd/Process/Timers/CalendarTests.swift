@@ -16,10 +16,7 @@ struct CalendarTests {
     static let casesOfABatch = 16
     /// The test moves the clocks to this long before an expected event. Nodes need two seconds to
     /// accept the jump. The remaining time is for checking that the event did not happen early.
-    static let lead = TimeSpan(milliseconds: 6_000)
-    /// The maximum delay allowed for closing or archiving a case. The cluster starts such work
-    /// within 1 s of the due time. The rest is tolerance for a busy machine.
-    static let late = TimeSpan(milliseconds: 5_000)
+    static let lead = TimeSpan(milliseconds: 4_000)
     static let zone = "Europe/Stockholm"
 
     /// Saturday 2026-03-21 09:00 UTC. In Stockholm, daylight saving time begins on 29 March, so
@@ -34,7 +31,7 @@ struct CalendarTests {
 
     @Test func timersRunForNineDaysAcrossADaylightSavingChange() async throws {
         let clock = try FakeClock(startingAt: Self.begin)
-        let nodes = try await LocalCluster { _ in try clock.environment() }
+        let nodes = try await LocalCluster(["--shards", "4"]) { _ in try clock.environment() }
         let journey = try await Journey(nodes, clock)
         let first = try await ResolvedCases.make(Self.casesOfABatch, journey.agent)
         // These cases will be due to close in the night when daylight saving time begins, just

@@ -218,9 +218,7 @@ import Testing
         ["case", "create"], ["agent", "add", "x", "--role", "requester"],
         ["agent", "add", "x", "--role", "system"],
         ["watch", "--from-start", "--resume-token", "t"],
-        ["intake", "mail"], ["intake", "mail", "-", "-"], ["tls", "init"],
-        ["tls", "init", "--directory", "d", "--days", "0"],
-        ["tls", "renew"], ["tls", "renew", "--directory", "d", "--id", "1", "--authority"],
+        ["intake", "mail"], ["intake", "mail", "-", "-"],
         ["cluster", "status", "--token", "a", "--token-file", "b"],
     ])
     func wrongUsage(arguments: [String]) {

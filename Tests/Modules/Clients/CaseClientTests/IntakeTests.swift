@@ -184,59 +184,7 @@ enum Directory {
     }
 }
 
-/// Tests generating a private CA and its certificates.
-@Suite struct CertificateKitTests {
-    @Test func writesAllCertificatesAndKeys() throws {
-        try Directory.with { directory in
-            let kit = CertificateKit(directory: "\(directory)/tls")
-            try kit.write(
-                hosts: ["case1.example.com", "10.0.0.7", "::1"],
-                days: 30,
-                authority: "T"
-            )
-            for file in CertificateKit.fileNames {
-                let attributes = try FileManager.default.attributesOfItem(
-                    atPath: "\(directory)/tls/\(file)"
-                )
-                let mode = (attributes[.posixPermissions] as? NSNumber)?.intValue ?? 0
-                if file.hasSuffix(".key") { #expect(mode == 0o600, "\(file)") }
-            }
-            let node = try CertificateSummary.read("\(directory)/tls/node.pem")
-            #expect(node.count == 1)
-            #expect(node[0].issuer == "T")
-            #expect(Set(node[0].names) == ["case1.example.com", "10.0.0.7", "::1"])
-            #expect(!node[0].isAuthority)
-            #expect(node[0].notAfter - node[0].notBefore >= 30 * 86_400_000)
-            #expect(node[0].fingerprint.count == 64)
-            #expect(try CertificateSummary.read("\(directory)/tls/ca.pem")[0].isAuthority)
-        }
-    }
-
-    /// A mistyped command must not overwrite the cluster's CA key.
-    @Test func overwritesNothing() throws {
-        try Directory.with { directory in
-            let path = "\(directory)/node.key"
-            try Data("precious".utf8).write(to: URL(fileURLWithPath: path))
-            #expect(throws: Failure.self) {
-                try CertificateKit(directory: directory).write(
-                    hosts: ["localhost"],
-                    days: 30,
-                    authority: "T"
-                )
-            }
-            #expect(FileManager.default.contents(atPath: path) == Data("precious".utf8))
-            #expect(!FileManager.default.fileExists(atPath: "\(directory)/ca.pem"))
-        }
-    }
-
-    @Test func readingAnInvalidCertificateThrows() throws {
-        try Directory.with { directory in
-            let path = "\(directory)/x.pem"
-            try Data("hello".utf8).write(to: URL(fileURLWithPath: path))
-            #expect(throws: Failure.self) { _ = try CertificateSummary.read(path) }
-        }
-    }
-
+@Suite struct SecretFileTests {
     @Test func secretFilesAreReadableOnlyByTheirOwner() throws {
         try Directory.with { directory in
             let path = "\(directory)/token"

@@ -9,25 +9,8 @@ import Glibc
 import Darwin
 #endif
 
-/// Tests the certificate authority, its PEM files and its rejection of invalid input.
+/// Tests the certificate authority and its rejection of invalid input.
 @Suite struct CertificateTests {
-    @Test func keyFileIsPrivateAndNeverOverwritten() throws {
-        let directory = try TemporaryDirectory()
-        let authority = try CertificateAuthority.make(commonName: "a", days: 1)
-        let path = "\(directory.path)/key.pem"
-        try PEMFiles.write(key: authority.keyPEM, to: path)
-        var status = stat()
-        #expect(stat(path, &status) == 0)
-        #expect(status.st_mode & 0o777 == 0o600)
-        #expect(throws: TransportError.file(path: path, errno: EEXIST)) {
-            try PEMFiles.write(key: authority.keyPEM, to: path)
-        }
-        _ = try CertificateAuthority(
-            certificatePEM: authority.certificatePEM,
-            keyPEM: authority.keyPEM
-        )
-    }
-
     @Test(
         arguments: [
             ("", ["a"], [], [], 1, "common name"),
@@ -90,7 +73,7 @@ import Darwin
     @Test func aRenewedCertificateDiffersInItsValidityAlone() throws {
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
         let issued = try authority.issue("leaf")
-        let renewed = try authority.renew(certificatePEM: issued.certificatePEM, days: 9)
+        let renewed = try #require(try authority.extendIfDue(issued.certificatePEM, days: 9))
         func validity(_ certificate: [UInt8]) throws -> CertificateValidity {
             let context = try TLSContext(
                 .client(
@@ -105,35 +88,20 @@ import Darwin
         #expect(after.subject == before.subject)
         #expect((7...9).contains((after.notAfter - before.notAfter) / 86_400))
         let other = try CertificateAuthority.make(commonName: "a", days: 1)
-        #expect(throws: TransportError.badCertificate("this authority has not signed it")) {
-            try other.renew(certificatePEM: issued.certificatePEM, days: 1)
-        }
-        #expect(throws: TransportError.badRequest(field: "days")) {
-            try authority.renew(certificatePEM: issued.certificatePEM, days: 0)
-        }
+        #expect(try other.extendIfDue(issued.certificatePEM, days: 9) == nil)
+        #expect(try authority.extendIfDue(renewed, days: 9) == nil)
     }
 
     /// Certificates signed before an authority's renewal remain valid under the renewed authority.
     @Test func renewedAuthorityAcceptsEarlierCertificates() throws {
         let authority = try CertificateAuthority.make(commonName: "a", days: 1)
         let issued = try authority.issue("leaf")
-        let renewed = try authority.renewed(days: 9)
+        let renewed = try CertificateAuthority(
+            certificatePEM: #require(try authority.extendIfDue(authority.certificatePEM, days: 9)),
+            keyPEM: authority.keyPEM
+        )
         #expect(renewed.certificatePEM != authority.certificatePEM)
-        #expect(renewed.keyPEM == authority.keyPEM)
-        _ = try renewed.renew(certificatePEM: issued.certificatePEM, days: 1)
-    }
-
-    /// The certificate file is replaced atomically, even if an earlier renewal left a temporary
-    /// file.
-    @Test func certificateFileIsReplacedAtomically() throws {
-        let folder = try PEMFolder()
-        try folder.write("old", to: folder.certificate)
-        try folder.write("left by a cut", to: folder.certificate + ".new")
-        try PEMFiles.replace(certificate: Array("new".utf8), at: folder.certificate)
-        var status = stat()
-        #expect(stat(folder.certificate, &status) == 0)
-        #expect(status.st_size == 3)
-        #expect(stat(folder.certificate + ".new", &status) != 0)
+        #expect(try renewed.extendIfDue(issued.certificatePEM, days: 9) != nil)
     }
 
     @Test func leafCertificateCannotActAsAnAuthority() throws {

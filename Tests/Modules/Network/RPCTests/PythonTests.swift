@@ -24,10 +24,11 @@ struct PythonTests {
     func pythonCallsUs(security: Security) async throws {
         let directory = try TemporaryDirectory()
         let certificates = try Certificates()
-        let files = ["ca.pem", "key.pem", "certificate.pem"].map { "\(directory.path)/\($0)" }
-        try PEMFiles.write(certificate: certificates.authority.certificatePEM, to: files[0])
-        try PEMFiles.write(key: certificates.client.keyPEM, to: files[1])
-        try PEMFiles.write(certificate: certificates.client.certificatePEM, to: files[2])
+        let files = try [
+            ("ca.pem", certificates.authority.certificatePEM),
+            ("key.pem", certificates.client.keyPEM),
+            ("certificate.pem", certificates.client.certificatePEM),
+        ].map { try directory.write(String(decoding: $1, as: UTF8.self), to: $0) }
         let serverTLS = try certificates.serverContext(security)
         try await Harness.run(server: { $0.tls = serverTLS }) { harness in
             let arguments: [String] =

@@ -2,6 +2,7 @@ import CaseAPI
 import DiskSimulator
 import Foundation
 import Primitives
+import ProcessSupport
 import RPC
 import Testing
 
@@ -164,17 +165,15 @@ import Testing
         }
     }
 
-    /// An initial member that lost its disk has forgotten its votes and acknowledgements, so it
+    /// A member that lost its log and stores has forgotten its votes and acknowledgements, so it
     /// must not rejoin under the same ID.
     @Test func nodeThatLostItsDataCannotRejoin() async throws {
         let rig = try await ClusterRig.start()
-        // Wait until each node has announced its client address. The other nodes remember it from
-        // then on.
-        let token = try rig.adminToken()
-        while try await rig.status(0, token).nodes.contains(where: { $0.address.isEmpty }) {}
         try await rig.nodes[2].stop()
-        try FileManager.default.removeItem(atPath: rig.directory.path + "/data-3")
         let path = rig.directory.path + "/data-3"
+        for name in ["log", "store", "founded"] {
+            try FileManager.default.removeItem(atPath: "\(path)/\(name)")
+        }
         await #expect(throws: DataDirectoryError.lost(path: path, node: NodeID(3))) {
             _ = try await rig.restart(3)
         }
@@ -186,9 +185,10 @@ import Testing
         let token = try rig.adminToken()
         let supervisor = try await rig.nodes[0].add("sam", .supervisor, admin: token)
         for node in rig.nodes { _ = try await node.create("five", token: supervisor) }
-        try await rig.nodes[0].stop()
-        try await rig.nodes[3].stop()
-        for index in [1, 2, 4] {
+        let lost = try #require(try await rig.status(0, token).nodesApart).map { Int($0) - 1 }
+        let left = rig.nodes.indices.filter { !lost.contains($0) }
+        for index in lost { try await rig.nodes[index].stop() }
+        for index in left {
             while true {
                 do {
                     let list = try await rig.nodes[index].call(CasesMethods.list, token: supervisor)
@@ -199,7 +199,7 @@ import Testing
                 }
             }
         }
-        for index in [1, 2, 4] { try await rig.nodes[index].stop() }
+        for index in left { try await rig.nodes[index].stop() }
     }
 
     private func leader(

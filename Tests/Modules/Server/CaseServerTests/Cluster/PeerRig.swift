@@ -65,8 +65,8 @@ struct PeerRig: Sendable {
     struct Identity: Sendable {
         var node: UInt64
         var cluster: UInt8 = 7
-        var server: TLSContext?
-        var client: TLSContext?
+        let server: TLSContext
+        let client: TLSContext
     }
 
     let links: PeerLinks
@@ -74,9 +74,6 @@ struct PeerRig: Sendable {
     let service: PeerService
     let server: RPCServer
     let identity: Identity
-
-    /// The shared secret that authenticates nodes without certificates.
-    static let secret = SHA256Digest(hashing: [1, 2, 3])
 
     var address: String { "127.0.0.1:\(server.port)" }
 
@@ -91,8 +88,7 @@ struct PeerRig: Sendable {
         let handshake = PeerHandshake(
             cluster: Array(repeating: identity.cluster, count: 16),
             node: NodeID(identity.node),
-            token: "testing",
-            secret: identity.server == nil ? secret : nil
+            publicKey: { _ in [] }
         )
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         let receivers = ReceiverTable()
@@ -169,14 +165,14 @@ struct PeerRig: Sendable {
     }
 }
 
-/// A CA that issues node certificates in the same way as `casectl tls`.
+/// A CA that issues node certificates as a cluster does.
 struct PeerAuthority {
     let authority: CertificateAuthority
 
     init() throws { authority = try CertificateAuthority.make(commonName: "test", days: 1) }
 
-    func identity(_ node: UInt64, in cluster: String = "testing") throws -> PeerRig.Identity {
-        let issued = try authority.issue(peer: node, in: cluster)
+    func identity(_ node: UInt64, named name: String? = nil) throws -> PeerRig.Identity {
+        let issued = try authority.issue(peer: name ?? PeerName.of(NodeID(node)))
         let roots = PEMSource.bytes(authority.certificatePEM)
         let (certificate, key) = (
             PEMSource.bytes(issued.certificatePEM), PEMSource.bytes(issued.keyPEM)
@@ -197,9 +193,8 @@ struct PeerAuthority {
 }
 
 extension CertificateAuthority {
-    /// Issues a certificate that identifies `node` as a member of `cluster`.
-    func issue(peer node: UInt64, in cluster: String) throws -> IssuedCertificate {
-        let names = [PeerName.of(NodeID(node), in: cluster)]
-        return try issue(.init(commonName: "casenode", dnsNames: names, usage: .both, days: 1))
+    /// Issues a certificate that has this peer name.
+    func issue(peer name: String) throws -> IssuedCertificate {
+        try issue(.init(commonName: "casenode", dnsNames: [name], usage: .both, days: 1))
     }
 }

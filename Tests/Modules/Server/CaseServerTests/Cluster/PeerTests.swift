@@ -105,6 +105,10 @@ import Testing
 @Suite(.timeLimit(.minutes(1))) struct PeerLinkTests {
     private typealias Identity = PeerRig.Identity
 
+    private let authority: PeerAuthority
+
+    init() throws { authority = try PeerAuthority() }
+
     /// Sends heartbeats until one arrives, because messages are dropped until the link is
     /// connected.
     private func deliver(_ sender: PeerRig, to receiver: PeerRig, commit: UInt64) async -> Message?
@@ -124,8 +128,8 @@ import Testing
     }
 
     @Test func messagesGoBothWaysAndAgainAfterARestart() async throws {
-        let one = try await PeerRig.start(Identity(node: 1))
-        var two = try await PeerRig.start(Identity(node: 2), port: freePort())
+        let one = try await PeerRig.start(authority.identity(1))
+        var two = try await PeerRig.start(authority.identity(2), port: freePort())
         one.links.update([NodeID(1): one.address, NodeID(2): two.address])
         two.links.update([NodeID(1): one.address])
         #expect(await deliver(one, to: two, commit: 1)?.from == NodeID(1))
@@ -133,11 +137,11 @@ import Testing
         #expect(one.links.isAlive(NodeID(2)) && !one.links.isAlive(NodeID(3)))
         let port = two.server.port
         await two.stop()
-        two = try await PeerRig.start(Identity(node: 2), port: port)
+        two = try await PeerRig.start(authority.identity(2), port: port)
         #expect(await deliver(one, to: two, commit: 3) != nil)
         // The connection to a peer follows it to a new address. After the peer is removed, it is no
         // longer known or reported as alive.
-        let moved = try await PeerRig.start(Identity(node: 2))
+        let moved = try await PeerRig.start(authority.identity(2))
         one.links.update([NodeID(2): moved.address])
         #expect(await deliver(one, to: moved, commit: 4) != nil)
         one.links.update([:])
@@ -147,8 +151,10 @@ import Testing
 
     @Test func aRemovedNodeThatSendsNothingIsTold() async throws {
         let isMember = Locked(true)
-        let one = try await PeerRig.start(Identity(node: 1), removes: true) { _ in isMember.value }
-        let two = try await PeerRig.start(Identity(node: 2))
+        let one = try await PeerRig.start(authority.identity(1), removes: true) { _ in
+            isMember.value
+        }
+        let two = try await PeerRig.start(authority.identity(2))
         two.links.update([NodeID(1): one.address])
         while !two.links.isAlive(NodeID(1)) { try await Task.sleep(for: .milliseconds(5)) }
         let (told, continuation) = AsyncStream.makeStream(of: Void.self)
@@ -160,20 +166,9 @@ import Testing
         for rig in [one, two] { await rig.stop() }
     }
 
-    @Test func peersAuthenticateByCertificate() async throws {
-        let authority = try PeerAuthority()
-        let one = try await PeerRig.start(try authority.identity(1))
-        let two = try await PeerRig.start(try authority.identity(2))
-        one.links.update([NodeID(2): two.address])
-        #expect(await deliver(one, to: two, commit: 1) != nil)
-        for rig in [one, two] { await rig.stop() }
-    }
-
     /// The receiver refuses invalid peers, and the link fails with the matching status code.
     @Test func invalidPeersAreRefused() async throws {
-        let authority = try PeerAuthority()
         let two = try await PeerRig.start(try authority.identity(2)) { $0 != NodeID(5) }
-        let plain = try await PeerRig.start(Identity(node: 2))
         func refusal(
             _ identity: Identity,
             from: UInt64,
@@ -182,28 +177,25 @@ import Testing
         ) async throws
             -> RPCStatusCode?
         {
-            let isTLS = identity.client != nil
-            let target = isTLS ? two : plain
             let handshake = PeerHandshake(
                 cluster: Array(repeating: cluster, count: 16),
                 node: NodeID(from),
-                token: "testing",
-                secret: isTLS ? nil : PeerRig.secret
+                publicKey: { _ in [] }
             )
             let client = RPCClient(
                 RPCClient.Configuration(
                     targets: [
                         RPCTarget(
                             host: "127.0.0.1",
-                            port: target.server.port,
-                            serverName: isTLS ? "node-2.testing" : nil
+                            port: two.server.port,
+                            serverName: PeerName.of(NodeID(2))
                         )
                     ],
                     tls: identity.client
                 ),
                 group: NIOSingletons.posixEventLoopGroup
             )
-            let call = client.stream(PeerMethods.link.path, metadata: handshake.metadata)
+            let call = client.stream(PeerMethods.link.path)
             let frame = PeerFrame.with { $0.hello = handshake.hello(to: NodeID(to)) }
             let bytes = frame.encodedBytes
             let found = await thrown(RPCStatus.self) {
@@ -218,22 +210,23 @@ import Testing
         #expect(try await refusal(try authority.identity(1), from: 1) == nil)
         #expect(try await refusal(try authority.identity(1), from: 3) == .permissionDenied)
         #expect(try await refusal(try authority.identity(5), from: 5) == .permissionDenied)
-        let other = try authority.identity(1, in: "elsewhere")
+        let other = try authority.identity(1, named: "node-1.elsewhere")
         #expect(try await refusal(other, from: 1) == .permissionDenied)
         let foreign = try PeerAuthority().identity(1)
         #expect(try await refusal(foreign, from: 1) == .unavailable)
-        #expect(try await refusal(Identity(node: 1), from: 1) == nil)
-        #expect(try await refusal(Identity(node: 1), from: 1, cluster: 8) == .failedPrecondition)
-        #expect(try await refusal(Identity(node: 1), from: 1, to: 3) == .failedPrecondition)
-        #expect(try await refusal(Identity(node: 1), from: 2) == .invalidArgument)
-        for rig in [two, plain] { await rig.stop() }
+        #expect(
+            try await refusal(authority.identity(1), from: 1, cluster: 8) == .failedPrecondition
+        )
+        #expect(try await refusal(authority.identity(1), from: 1, to: 3) == .failedPrecondition)
+        #expect(try await refusal(authority.identity(1), from: 2) == .invalidArgument)
+        await two.stop()
     }
 
     /// A message is counted and dropped if it has a forged sender, an unknown receiver, or a kind
     /// that is never sent between nodes.
     @Test func forgedOrMisaddressedMessagesAreDropped() async throws {
-        let one = try await PeerRig.start(Identity(node: 1))
-        let two = try await PeerRig.start(Identity(node: 2))
+        let one = try await PeerRig.start(authority.identity(1))
+        let two = try await PeerRig.start(authority.identity(2))
         one.links.update([NodeID(2): two.address])
         #expect(await deliver(one, to: two, commit: 1) != nil)
         let forged = Message(.vote, from: NodeID(3), to: NodeID(2), term: Term(9))
@@ -252,10 +245,10 @@ import Testing
         let temporary = try TemporaryDirectory()
         let source = temporary.path + "/source"
         try Data([1, 2, 3]).write(to: URL(filePath: source))
-        let one = try await PeerRig.start(Identity(node: 1))
-        let three = try await PeerRig.start(Identity(node: 3))
+        let one = try await PeerRig.start(authority.identity(1))
+        let three = try await PeerRig.start(authority.identity(3))
         let two = try await PeerRig.start(
-            Identity(node: 2),
+            authority.identity(2),
             snapshotPath: temporary.path + "/target",
             belongs: { node, _ in node != NodeID(3) }
         )
@@ -278,8 +271,8 @@ import Testing
         var random = SeededGenerator(seed: 3)
         let bytes = (0..<700_000).map { _ in UInt8.random(in: 0...255, using: &random) }
         try Data(bytes).write(to: URL(filePath: source))
-        let one = try await PeerRig.start(Identity(node: 1))
-        let two = try await PeerRig.start(Identity(node: 2), snapshotPath: target)
+        let one = try await PeerRig.start(authority.identity(1))
+        let two = try await PeerRig.start(authority.identity(2), snapshotPath: target)
         one.links.update([NodeID(2): two.address])
         #expect(await deliver(one, to: two, commit: 1) != nil)
         let message = try #require(await one.sendSnapshot(source))

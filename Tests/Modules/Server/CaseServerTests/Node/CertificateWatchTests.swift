@@ -74,9 +74,16 @@ import Testing
             .server(certificate: .file(scene.certificate), key: .file(scene.key))
         )
         let validity = try #require(context.validities.first)
-        let now = validity.notBefore + day * Self.day + 600
+        let now = validity.notAfter - (365 - day) * Self.day + 300
         let found = validity.status(at: day < 0 ? validity.notBefore - 1 : now)
         #expect("\(found)" == status)
+    }
+
+    @Test func certificateFromAClockThatWasHoursAheadIsValid() throws {
+        let scene = try Scene()
+        try scene.put(days: 365)
+        let validity = try #require(try scene.watch().validities.first)
+        #expect(validity.status(at: Int64(Date().timeIntervalSince1970) - 14 * 3_600) == .good)
     }
 
     /// Some CAs issue certificates that last only hours. These must not cause expiry warnings for

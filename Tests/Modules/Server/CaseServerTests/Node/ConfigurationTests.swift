@@ -25,13 +25,8 @@ import Testing
         "checkpoint-entries": "16",
         "checkpoint-milliseconds": "100", "retained-log-bytes": "65536", "in-flight-per-shard": "1",
         "store-threads": "64",
-        "loop-threads": "64", "log-level": "trace", "phase-report": "phases", "node-id": "2",
-        "initial-members": "1=10.0.0.1:7500,2=10.0.0.2:7500,3=case3.example.com:7500",
-        "join": "1=10.0.0.1:7500,2=10.0.0.2:7500",
-        "cluster-id": "000102030405060708090a0b0c0d0e0f", "cluster-token": "north-1",
-        "peer-listen-host": "0.0.0.0", "peer-listen-port": "7500",
-        "advertise": "case2.example.com:7400", "peer-certificate": "p.pem", "peer-key": "p.key",
-        "peer-roots": "ca.pem", "peer-secret-file": "peer.secret",
+        "loop-threads": "64", "log-level": "trace", "phase-report": "phases",
+        "peer-listen-host": "0.0.0.0", "advertise": "case2.example.com:7400",
         "admin-token-file": "first.token", "mail-secret-file": "relay.secret",
         "peers": "a,b:7401", "cluster-secret-file": "cluster.secret", "bootstrap": "true",
         "certificate-hosts": "help.example.com",
@@ -64,12 +59,7 @@ import Testing
         ("operations-listen-port", "65536"), ("operations-listen-port", "on"),
         ("plaintext", "yes"), ("log-level", "loud"), ("log-segment-bytes", "1"),
         ("checkpoint-entries", "1"), ("checkpoint-milliseconds", "99"), ("store-threads", "0"),
-        ("loop-threads", "65"), ("in-flight-per-shard", "0"), ("node-id", "-1"),
-        ("initial-members", "1=a:1,2=b:2"), ("initial-members", "1=a:1,1=b:2,3=c:3"),
-        ("initial-members", "1=a:1,2=a:1,3=c:3"), ("initial-members", "0=a:1"),
-        ("initial-members", "1=a"), ("initial-members", "1"), ("cluster-token", "North"),
-        ("join", "1=a"), ("join", "1=a:1,1=b:1"), ("cluster-id", "00"), ("cluster-token", ""),
-        ("cluster-token", "-a"), ("advertise", "here"),
+        ("loop-threads", "65"), ("in-flight-per-shard", "0"), ("advertise", "here"),
     ])
     func anErrorNamesOptionAndSource(option: String, value: String) throws {
         let error = #expect(throws: ConfigurationError.self) {
@@ -101,76 +91,22 @@ import Testing
         #expect(option(["plaintext": "true", "listen-host": "::1"]) == nil)
     }
 
-    private static let three = "1=127.0.0.1:7501,2=127.0.0.1:7502,3=127.0.0.1:7503"
-    private static let far = "1=10.0.0.1:7501,2=10.0.0.2:7501,3=10.0.0.3:7501"
-    private static let peerFiles = [
-        "peer-certificate": "p.pem", "peer-key": "p.key", "peer-roots": "ca.pem",
-    ]
-
-    @Test func plaintextPeersRequireLoopbackAndASecret() throws {
-        let near = ["initial-members": Self.three, "node-id": "1"]
-        let far = ["initial-members": Self.far, "node-id": "1"]
-        let secret = ["peer-secret-file": "peer.secret"]
-        #expect(option(near) == "peer-certificate")
-        #expect(option(near, ["plaintext": "true"]) == "peer-certificate")
-        #expect(option(near, secret) == nil)
-        #expect(option(far, secret) == "peer-secret-file")
-        #expect(option(near.merging(secret) { $1 }.merging(Self.peerFiles) { $1 }) != nil)
-        let everywhereNear = ["peer-listen-host": "0.0.0.0"].merging(secret) { $1 }
-        #expect(option(near, everywhereNear) == "peer-secret-file")
-        #expect(option(everywhereNear) == "peer-secret-file")
-        #expect(option(secret) == nil)
-        // A node with remote peers must not listen only on loopback, because redirected clients
-        // could not reach it.
-        #expect(option(far, Self.peerFiles) == "listen-host")
-        let told = ["advertise": "a.example.com:1"].merging(Self.peerFiles) { $1 }
-        #expect(option(far, told) == nil)
-        #expect(option(near, ["node-id": "4"]) == "initial-members")
-        #expect(option(["initial-members": Self.three]) == "node-id")
-        for (name, _) in Self.peerFiles {
-            let files = Self.peerFiles.filter { $0.key != name }
-            #expect(option(far, files) == name)
+    @Test func peersNeedASecretAndReachableNames() throws {
+        let secret = ["cluster-secret-file": "cluster.secret"]
+        #expect(option(["peers": "a,b,c"], secret) == nil)
+        #expect(option(["peers": "a,b,c"]) == "cluster-secret-file")
+        #expect(option(secret) == "cluster-secret-file")
+        #expect(option(["bootstrap": "true"]) == "bootstrap")
+        #expect(option(["peers": "a,b,c", "listen-port": "0"], secret) == "listen-port")
+        #expect(option(["peers": "a,b,c", "plaintext": "true"], secret) == "plaintext")
+        for peers in ["a,a:7400,c", "0.0.0.0,b,c", "127.0.0.1,b,c", "1=a:1"] {
+            #expect(option(["peers": peers], secret) == "peers", "\(peers)")
         }
-        let everywhere = far.merging(Self.peerFiles) { $1 }.merging(["listen-host": "0.0.0.0"]) {
-            $1
-        }
-        #expect(option(everywhere) == nil)
-        #expect(option(everywhere, ["advertise": "0.0.0.0:1"]) == "advertise")
-        // One certificate can serve both clients and peers.
-        let one = ["certificate": "c.pem", "key": "c.key", "peer-roots": "ca.pem"]
-        let found = try load(flags: near.merging(one) { $1 })
-        #expect(found.peerCertificatePath == "c.pem" && found.peerKeyPath == "c.key")
     }
 
-    /// The address that a node advertises must be reachable by clients and peers.
     @Test func advertisedAddressMustBeReachable() throws {
-        let secret = ["peer-secret-file": "peer.secret"]
         #expect(try load().clientAddress == "127.0.0.1:7400")
         #expect(try load(flags: ["listen-host": "0.0.0.0"]).clientAddress == nil)
-        let far = ["initial-members": Self.far, "node-id": "2", "listen-host": "0.0.0.0"]
-        #expect(
-            try load(flags: far.merging(Self.peerFiles) { $1 }).clientAddress == "10.0.0.2:7400"
-        )
-        for list in ["1=0.0.0.0:1,2=b:2,3=c:3", "1=127.0.0.1:1,2=b:2,3=c:3"] {
-            #expect(throws: ConfigurationError.self) {
-                _ = try load(
-                    flags: ["initial-members": list, "node-id": "1"].merging(secret) { $1 }
-                )
-            }
-        }
-    }
-
-    /// All initial members independently derive the same cluster ID. A different member list or
-    /// cluster name gives a different ID.
-    @Test func memberListDeterminesTheClusterID() throws {
-        let members = try InitialMembers.parse(Self.three)
-        let turned = "3=127.0.0.1:7503,1=127.0.0.1:7501,2=127.0.0.1:7502"
-        #expect(try InitialMembers.parse(turned) == members)
-        #expect(InitialMembers.render(members) == Self.three)
-        let id = InitialMembers.clusterID(token: "a", members)
-        #expect(id.count == 16 && InitialMembers.clusterID(token: "a", members) == id)
-        #expect(InitialMembers.clusterID(token: "b", members) != id)
-        let other = try InitialMembers.parse(Self.far)
-        #expect(InitialMembers.clusterID(token: "a", other) != id)
+        #expect(option(["advertise": "0.0.0.0:1"]) == "advertise")
     }
 }

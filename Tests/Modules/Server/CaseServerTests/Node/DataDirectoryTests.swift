@@ -31,39 +31,6 @@ import Testing
         #expect(again.clusterID == Array(repeating: 7, count: 16))
     }
 
-    /// Goal: a peer secret is accepted only if it is long enough and only its owner can read the
-    /// file.
-    @Test(arguments: [
-        (name: "good", bytes: 32, mode: 0o600, isTaken: true),
-        (name: "short", bytes: 31, mode: 0o600, isTaken: false),
-        (name: "read by others", bytes: 32, mode: 0o640, isTaken: false),
-        (name: "missing", bytes: 0, mode: 0o600, isTaken: false),
-    ])
-    func peerSecretMustBeLongAndPrivate(
-        secret: (name: String, bytes: Int, mode: Int, isTaken: Bool)
-    ) throws {
-        let directory = try open(temporary.path + "/data")
-        let path = temporary.path + "/peer.secret"
-        if secret.bytes > 0 {
-            try temporary.write(String(repeating: "s", count: secret.bytes), to: "peer.secret")
-            try FileManager.default.setAttributes(
-                [.posixPermissions: secret.mode],
-                ofItemAtPath: path
-            )
-        }
-        var configuration = NodeConfiguration()
-        configuration.peerSecretPath = path
-        do {
-            guard case .secret = try PeerCertificates.find(configuration, directory) else {
-                Issue.record("another protection")
-                return
-            }
-            #expect(secret.isTaken)
-        } catch let error as ConfigurationError {
-            #expect(!secret.isTaken && error.option == "peer-secret-file")
-        }
-    }
-
     @Test func foreignDirectoryIsRefusedAndUntouched() throws {
         try temporary.write("mine", to: "thesis.tex")
         #expect(throws: DataDirectoryError.foreign(path: temporary.path)) { _ = try open() }
@@ -133,28 +100,5 @@ import Testing
         }
         let names = try FileManager.default.contentsOfDirectory(atPath: temporary.path).sorted()
         #expect(names == ["taken", "token"])
-    }
-
-    @Test func directoryOfAnotherNodeOrClusterIsRefused() throws {
-        var directory: DataDirectory? = try open(node: 2)
-        directory = nil
-        _ = directory
-        let (path, cluster) = (temporary.path, [UInt8](repeating: 7, count: 16))
-        func claim(_ node: UInt64?, _ cluster: [UInt8]?) throws(DataDirectoryError) {
-            _ = try DataDirectory(
-                path: path,
-                newNodeID: NodeID(9),
-                newClusterID: Array(repeating: 9, count: 16),
-                expectedNode: node.map { NodeID($0) },
-                expectedCluster: cluster
-            )
-        }
-        let mine = DataDirectoryError.otherNode(path: path, found: NodeID(2), expected: NodeID(3))
-        #expect(throws: mine) { try claim(3, cluster) }
-        #expect(throws: DataDirectoryError.otherCluster(path: path)) {
-            try claim(2, Array(repeating: 8, count: 16))
-        }
-        try claim(2, cluster)
-        try claim(nil, nil)
     }
 }

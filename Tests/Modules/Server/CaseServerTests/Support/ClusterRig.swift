@@ -1,8 +1,6 @@
 import CaseAPI
 import DiskSimulator
 import Foundation
-import HTTP2Server
-import HTTP2Transport
 import Primitives
 import ProcessSupport
 import ReplicationLog
@@ -10,12 +8,14 @@ import Testing
 
 @testable import CaseServer
 
-/// An in-process cluster of several nodes that authenticate each other with certificates.
+/// An in-process cluster that is formed with `--peers`. Node N is at index N - 1.
 struct ClusterRig: Sendable {
     let directory: TemporaryDirectory
     let nodes: [RunningNode]
+    /// Starts the stopped node with the given ID again.
+    let restart: @Sendable (Int) async throws -> RunningNode
 
-    /// Starts all nodes concurrently, because no node finishes starting without a quorum. `faults`
+    /// Starts the three founders concurrently, because no node finishes starting without a quorum. `faults`
     /// are injected into the nodes' log files.
     static func start(
         _ count: Int = 3,
@@ -23,27 +23,24 @@ struct ClusterRig: Sendable {
         faults: [FileFaults] = []
     ) async throws -> ClusterRig {
         let directory = try TemporaryDirectory()
-        let authority = try CertificateAuthority.make(commonName: "test", days: 1)
-        try PEMFiles.write(certificate: authority.certificatePEM, to: directory.path + "/ca.pem")
-        var members: [InitialMember] = []
-        for id in 1...count {
-            let issued = try authority.issue(peer: UInt64(id), in: "rig")
-            let stem = "\(directory.path)/node-\(id)"
-            try PEMFiles.write(certificate: issued.certificatePEM, to: stem + ".pem")
-            try PEMFiles.write(key: issued.keyPEM, to: stem + ".key")
-            let address = "127.0.0.1:\(freePort())"
-            members.append(InitialMember(id: NodeID(UInt64(id)), peerAddress: address))
-        }
-        let founders = members
-        let starts = (1...count).map { id in
+        let secret = try directory.writeClusterSecret()
+        // Founders get their ids in the order of their addresses.
+        let ports = (0..<count).map { _ in freePort() }.sorted()
+        let launch: @Sendable (Int) async throws -> RunningNode = { id in
             let files = FaultyFileSystem(faults.isEmpty ? FileFaults() : faults[id - 1])
-            return Task {
-                try await start(id, of: founders, in: directory, shards: shards, files: files)
+            return try await RunningNode.start(in: directory, name: "data-\(id)", files: files) {
+                $0.peers = ports.prefix(3).map { "127.0.0.1:\($0)" }
+                $0.clusterSecretPath = secret
+                $0.mayBootstrap = true
+                $0.listenPort = ports[id - 1]
+                $0.shardCount = shards
             }
         }
+        let founders = (1...3).map { id in Task { try await launch(id) } }
         var nodes: [RunningNode] = []
-        for start in starts { nodes.append(try await start.value) }
-        let rig = ClusterRig(directory: directory, nodes: nodes, members: founders, shards: shards)
+        for founder in founders { nodes.append(try await founder.value) }
+        while nodes.count < count { nodes.append(try await launch(nodes.count + 1)) }
+        let rig = ClusterRig(directory: directory, nodes: nodes, restart: launch)
         try await rig.settle()
         return rig
     }
@@ -53,7 +50,7 @@ struct ClusterRig: Sendable {
     private func settle() async throws {
         let token = try adminToken()
         let addresses = nodes.map { $0.node.address }
-        while true {
+        try await eventually {
             var leaders: [UInt32: Set<UInt64>] = [:]
             var isSettled = true
             for index in nodes.indices {
@@ -62,6 +59,7 @@ struct ClusterRig: Sendable {
                     isSettled =
                         isSettled && status.nodes.allSatisfy(\.alive)
                         && status.nodes.map(\.address) == addresses
+                        && status.isSettled(on: Array(1...UInt64(nodes.count)))
                     let own = status.groups.filter { $0.voters.contains(UInt64(index + 1)) }
                     for group in own { leaders[group.group, default: []].insert(group.leader) }
                 } catch let refused as Refused
@@ -70,46 +68,11 @@ struct ClusterRig: Sendable {
                     isSettled = false
                 }
             }
-            if isSettled, leaders.values.allSatisfy({ $0.count == 1 && $0 != [0] }) { return }
+            return isSettled && leaders.values.allSatisfy { $0.count == 1 && $0 != [0] }
         }
     }
 
-    private let members: [InitialMember]
-    private let shards: Int
-
-    /// Restarts the stopped node with the given ID.
-    func restart(_ id: Int) async throws -> RunningNode {
-        try await Self.start(id, of: members, in: directory, shards: shards)
-    }
-
-    private static func start(
-        _ id: Int,
-        of members: [InitialMember],
-        in directory: TemporaryDirectory,
-        shards: Int,
-        files: any LogFileSystem = POSIXFileSystem()
-    ) async throws -> RunningNode {
-        let path = directory.path
-        return try await RunningNode.start(in: directory, name: "data-\(id)", files: files) {
-            configuration in
-            configuration.nodeID = id
-            configuration.initialMembers = members
-            configuration.clusterToken = "rig"
-            configuration.peerCertificatePath = "\(path)/node-\(id).pem"
-            configuration.peerKeyPath = "\(path)/node-\(id).key"
-            configuration.peerRootsPath = "\(path)/ca.pem"
-            configuration.shardCount = shards
-        }
-    }
-
-    /// The first admin's token; exactly one node has it.
-    func adminToken() throws -> String {
-        let holders = nodes.filter {
-            FileManager.default.fileExists(atPath: $0.node.adminTokenPath)
-        }
-        #expect(holders.count == 1)
-        return try #require(holders.first).adminToken()
-    }
+    func adminToken() throws -> String { try nodes[0].adminToken() }
 
     func status(_ index: Int, _ token: String) async throws -> StatusResponse {
         try await nodes[index].call(ClusterMethods.status, token: token)
