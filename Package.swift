@@ -213,6 +213,7 @@ let support = [
     library("Tests/Support/TestSupport"),
     library("Tests/Support/TestTraits"),
     library("Tests/Support/DirectorySupport", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
+    library("Tests/Support/NextVersion", uses: ["Primitives", "ReplicaStore"]),
     library("Tests/Support/ProcessSupport", uses: ["CaseClient", "Primitives", "TestSupport"]),
 ]
 
@@ -247,7 +248,7 @@ let moduleTests = [
         "Tests/Modules/Cases/CaseStoreTests",
         uses: [
             "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard",
-            "Primitives", "RaftCore", "ReplicaStore", "TestSupport", "TestTraits", "GRDB",
+            "NextVersion", "Primitives", "RaftCore", "ReplicaStore", "TestSupport", "GRDB",
             "GRDBSQLite",
         ]
     ),
@@ -327,8 +328,8 @@ let moduleTests = [
         "Tests/Modules/Server/CaseServicesTests",
         uses: [
             "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices", "CaseStore",
-            "Mail", "Primitives", "RPC", "RPCServer", "RaftCore", "ReplicaStore", "ShardRuntime",
-            "TestSupport", "TestTraits",
+            "DirectorySupport", "Mail", "NextVersion", "Primitives", "RPC", "RaftCore",
+            "ReplicaStore", "ShardRuntime", "TestSupport",
         ]
     ),
     suite(
@@ -349,7 +350,7 @@ let simulation = [
         "Tests/Simulation/ClusterSimulator",
         uses: [
             "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices",
-            "CaseStore", "DiskSimulator", "HistoryChecker", "Primitives", "RaftCore",
+            "CaseStore", "DiskSimulator", "HistoryChecker", "NextVersion", "Primitives", "RaftCore",
             "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime", "GRDB", "GRDBSQLite",
             "Logging", "NIOCore",
         ]
@@ -373,6 +374,11 @@ let chaos = [
         "Tests/Chaos/ControlNode",
         name: "casenode-control",
         uses: ["CaseServer", "DiskSimulator", "Logging", "ServiceLifecycle"]
+    ),
+    program(
+        "Tests/EndToEnd/Upgrade/NextNode",
+        name: "casenode-next",
+        uses: ["CaseServer", "NextVersion", "Logging", "ServiceLifecycle"]
     ),
     library(
         "Tests/Chaos/ChaosHarness",

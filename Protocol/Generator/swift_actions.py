@@ -31,7 +31,7 @@ class Argument:
         self.field, self.name, name, row = field, field.client_name, field.described.name, action.row
         self.path = literal(f"{action.member.described.name}.{name}")
         self.option = dict(pair.split("=") for pair in row.rename).get(name, name).replace("_", "-")
-        self.is_required, self.is_name, self.is_hidden = name in row.required, name in row.names, name in row.hidden
+        self.is_required, self.is_name = name in row.required, name in row.names
         self.is_asked = self.is_required or name in row.asked
         self.is_enumeration = field.described.type == field.described.TYPE_ENUM
         self.type, self.zero = (field.target.swift, "nil") if field.target else (field.element, field.scalar[1])
@@ -56,7 +56,7 @@ class Argument:
             type += "?"
         default = "" if type.endswith("?") else self.default
         wrapper = "Flag" if self.type == "Bool" else "Option"
-        help = ".private" if self.is_hidden else f'.init({text}, valueName: "{self.field.described.name}")'
+        help = f'.init({text}, valueName: "{self.field.described.name}")'
         names = f'name: .customLong("{self.option}"), help: {help}'
         return [f"@{wrapper}({names}{transform})", f"var {self.name}: {type}{default}"]
 
@@ -120,9 +120,8 @@ class Action:
     def casectl(self):
         abstract, *rest = paragraphs(self.member.doc)
         examples = "".join(f"\n  casectl case {self.verb} ID {example}" for example in self.row.example)
-        texts = {"commandName": self.verb, "abstract": abstract, "discussion": "\n\n".join(rest + ["EXAMPLES" + examples] * bool(examples)),
-                 "shouldDisplay": False if self.row.withdrawn else None}
-        body = listed("static let configuration = CommandConfiguration(", [f"{name}: {literal(text)}" for name, text in texts.items() if text or text is False])
+        texts = {"commandName": self.verb, "abstract": abstract, "discussion": "\n\n".join(rest + ["EXAMPLES" + examples] * bool(examples))}
+        body = listed("static let configuration = CommandConfiguration(", [f"{name}: {literal(text)}" for name, text in texts.items() if text])
         if text := self.text:
             help = paragraphs(text.field.doc)[0].replace(" Required.", "") if text.option == text.name else f"The {text.option}."
             body += [f"static let textHelp = {literal(help)}", f"static let isTextRequired = {literal(text.is_asked)}"]

@@ -16,7 +16,7 @@ from swift_types import PB, TYPES
 
 KEYS = {
     "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
-        priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at silence_solves
+        priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread mentions? entry_count
         first_response_at deliveries draft scheduled_reply actions is_sample spam visitor call call_count needs_call_back""",
     "Case.outline": "id is_outline title requester created_at closed_at",
@@ -81,8 +81,7 @@ KEYS = {
     "InviteResponse": "emailed obstacle? secret? link? expires_at",
     "Team": "name display_name?",
     "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills offer_time ai_agent ai_first ai_sends_unseen
-        service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after reminder? silence_after silence_solves
-        silence_message?""",
+        service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after reminder? silence_after""",
     "Token": "id=token_id principal kind created_at expires_at revoked name?",
     "Webhook": "name url account=principal? events text_only paused problem? secret_renewed_at",
     "WebhookDelivery": "event_id type case_id? at attempt status? problem?",

@@ -24,7 +24,7 @@ SWIFT_NAMES = {
 # The same for the nodes' types and fields.
 NODE_NAMES = {
     "CaseFigures": "CaseStatistics", "DispatchPlace": "DispatchCursor", "FigureGroup": "StatisticsGroup", "FigureQuery": "StatisticsQuery",
-    "FigureRow": "StatisticsRow", "HelpCall": "SupervisorAlertRecord", "ReadFigures": "ReadStatistics", "Room": "Capacity",
+    "FigureRow": "StatisticsRow", "HelpCall": "SupervisorAlertRecord", "Room": "Capacity",
     "Letter": "OutboundMessage", "ReadLetter": "ReadOutboundMessage", "ServicePromise": "SLATarget", "Silence": "NoReplyWait", "SilenceRule": "NoReplyRule",
     "AssignmentFacts.room": "capacity", "CaseRecord.help_calls": "alerts", "CaseRecord.silence": "noReply",
     "QueueMove.silence": "noReply", "QueueService.silence": "noReply", "ServiceLevel.promise": "target",

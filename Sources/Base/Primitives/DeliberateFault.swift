@@ -94,9 +94,8 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
 
     /// A mail that the relay temporarily rejects is not retried.
     case forgetsPostponedMail
-    /// A replica uses the rules of a newer cluster version before its shard has been upgraded to
-    /// that version.
-    case followsNewRuleEarly
+    /// A replica changes to a newer cluster version before its log says so.
+    case upgradesEarly
 
     // Bugs in the coordinator.
     /// A shard reports when its next timer is due, but the coordinator forgets that time.

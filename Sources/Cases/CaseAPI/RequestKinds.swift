@@ -64,14 +64,6 @@ extension ListBlockedSendersResponse: DirectoryPage {}
 extension ListWidgetsResponse: DirectoryPage {}
 extension ListFieldsResponse: DirectoryPage {}
 
-extension Queue {
-    /// Sets whether the owner's reply makes a case pending, for every cluster version. Read the
-    /// setting from `commentPends`.
-    public mutating func setRepliesPend(_ pends: Bool) {
-        (commentPends, keepsOpen) = (pends, !pends)
-    }
-}
-
 extension BeginRequest {
     /// The `create_key` with which the files of a visitor's first message are uploaded.
     package static let createKey = "first"

@@ -12,9 +12,6 @@ import Synchronization
 /// Tells the coordinator how far the mailboxes have been read. A customer's reply that waits there
 /// would cancel a closing or a reminder.
 package protocol MailboxProgress: Sendable {
-    /// Below cluster version 5: true while a new coordinator waits for its first read of every
-    /// mailbox.
-    var awaitsMail: Bool { get }
     /// One item for each mailbox.
     var reads: [MailboxRead] { get }
     /// Reads the working mailboxes at once, because a timer may be waiting for that.
@@ -309,7 +306,7 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
             )
             state.value.coordinator = nil
         case .send(let shard, var command, let attemptID):
-            if case .sweep(let epoch, let asOf, let limit) = command {
+            if case .sweep(let epoch, let asOf, let limit, _, _) = command {
                 command = sweep(epoch, asOf: asOf, limit: limit)
             }
             let time = TimeAmount.milliseconds(PlannerLimits.sendMillisecondsMax)
@@ -334,32 +331,17 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         }
     }
 
-    /// Chooses the command that fires due timers. Customer replies may be missing while mail has
+    /// Completes the command that fires due timers. Customer replies may be missing while mail has
     /// not been fetched yet, or after a restore. The command then skips the timers that such a
     /// reply could have cancelled.
     private func sweep(_ epoch: Epoch, asOf: Timestamp, limit: UInt32) -> ShardCommand {
-        let mailboxes = mailboxes.withLock { $0 }
-        if system.machine.state.clusterVersion >= 5, let reads = mailboxes?.reads, !reads.isEmpty {
-            return .sweepReadMail(
-                epoch: epoch,
-                asOf: asOf,
-                limit: limit,
-                heldThrough: system.machine.state.recentOpening(at: asOf) ?? .zero,
-                reads: reads
-            )
-        }
-        let awaitsMail = mailboxes?.awaitsMail == true
-        if let opened = system.machine.state.recentOpening(at: asOf) {
-            return .sweepAfterRestore(
-                epoch: epoch,
-                asOf: asOf,
-                limit: limit,
-                heldThrough: awaitsMail ? max(opened, asOf) : opened
-            )
-        }
-        return awaitsMail
-            ? .sweepBeforeMail(epoch: epoch, asOf: asOf, limit: limit)
-            : .sweep(epoch: epoch, asOf: asOf, limit: limit)
+        .sweep(
+            epoch: epoch,
+            asOf: asOf,
+            limit: limit,
+            heldThrough: system.machine.state.recentOpening(at: asOf) ?? .zero,
+            reads: mailboxes.withLock { $0 }?.reads ?? []
+        )
     }
 
     private func count(_ answer: ShardAnswer, of shard: ShardID, _ command: ShardCommand) {
@@ -370,13 +352,9 @@ package final class CoordinatorHost: ShardListener, CoordinatorEndpoint {
         guard case .page(let count, _, let next) = answer else { return sweeps.add(.failed) }
         sweeps.add(.done)
         sweptCases.add(UInt64(count))
-        switch command {
-        case .sweep: break
-        case .sweepReadMail(_, let asOf, _, _, _):
-            // A shard asks to be swept again this soon if a timer waits for a working mailbox.
-            if let next, next < asOf + .seconds(1) { mailboxes.withLock { $0 }?.readNow() }
-        default: return
-        }
+        guard case .sweep(_, let asOf, _, _, _) = command else { return }
+        // A shard asks to be swept again this soon if a timer waits for a working mailbox.
+        if let next, next < asOf + .seconds(1) { mailboxes.withLock { $0 }?.readNow() }
         if count > 0, let due = state.value.due[shard] {
             let late = max(0, clock.now().rawValue - due.rawValue)
             sweepLateness.observe(nanoseconds: UInt64(late) * 1_000_000)

@@ -62,7 +62,7 @@ package final class ShardStore: Sendable {
                 shard: shard,
                 state: state,
                 retention: retention,
-                versionKnown: configuration.versionKnown
+                configuration: configuration
             )
             writer.replace(with: open)
             published.withLock { $0 = open.memory.state }
@@ -175,21 +175,17 @@ package final class ShardStore: Sendable {
         hasNewMail.store(true, ordering: .relaxed)
     }
 
-    /// Returns a recently changed case from memory, with the shard's cluster version, and never waits.
+    /// Returns a recently changed case from memory, and never waits.
     /// Nil unless the memory has the case, and all entries through `index`.
-    package func busyCase(
-        _ id: CaseID,
-        through index: LogIndex
-    ) -> (record: CaseRecord, version: ClusterVersion)? {
+    package func busyCase(_ id: CaseID, through index: LogIndex) -> CaseRecord? {
         #if CASECLUSTER_FAULTS
         if DeliberateFault.readIgnoresMemory.isOn {
-            let row = try? read { reader throws(StoreError) in try reader.record(id) }
-            return row.map { ($0, state.version) }
+            return try? read { reader throws(StoreError) in try reader.record(id) }
         }
         #endif
         return writer.useIfFree { open in
             guard open.memory.state.appliedIndex >= index else { return nil }
-            return open.busyCase(id).map { ($0.record, open.memory.state.version) }
+            return open.busyCase(id)?.record
         }
     }
 

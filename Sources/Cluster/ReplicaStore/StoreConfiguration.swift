@@ -1,7 +1,7 @@
 import Primitives
 
-/// Options for opening a replica's file. They do not affect the results of `apply`.
-package struct StoreConfiguration: Sendable {
+/// Options for opening a replica's file. Apart from the versions, they do not affect the results of `apply`.
+package struct StoreConfiguration: Equatable, Sendable {
     /// The maximum number of concurrent read connections. The default is only 2, because a node may
     /// hold a thousand shards.
     package var readersMax: Int
@@ -26,11 +26,12 @@ package struct StoreConfiguration: Sendable {
     package var pagesMax: Int?
     /// The newest cluster version that this node supports. A file or command of a newer version
     /// stops the node.
-    package var versionKnown: ClusterVersion
+    package var versionKnown = ClusterVersion.newest
+    /// The SQL that a shard runs when it reaches a version after the first.
+    package var migrations: [ClusterVersion: String] = [:]
 
     /// Creates the default configuration.
-    package init(versionKnown: ClusterVersion = .newest) {
-        self.versionKnown = versionKnown
+    package init() {
         readersMax = 2
         writerCacheKiB = 8_192
         readerCacheKiB = 512

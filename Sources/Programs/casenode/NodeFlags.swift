@@ -29,7 +29,6 @@ struct NodeFlags: ParsableArguments {
     @Option(help: NodeFlags.help("peer-listen-host")) var peerListenHost: String?
     @Option(help: NodeFlags.help("advertise")) var advertise: String?
     @Option(help: NodeFlags.help("admin-token-file")) var adminTokenFile: String?
-    @Option(help: NodeFlags.help("cluster-version-max")) var clusterVersionMax: String?
     @Option(help: NodeFlags.help("log-segment-bytes")) var logSegmentBytes: String?
     @Option(help: NodeFlags.help("checkpoint-entries")) var checkpointEntries: String?
     @Option(help: NodeFlags.help("checkpoint-milliseconds")) var checkpointMilliseconds: String?

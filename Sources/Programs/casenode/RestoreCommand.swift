@@ -283,7 +283,7 @@ extension RestoreReport {
     fileprivate var advice: [String] {
         let steps = [
             "This node is the whole new cluster. Don't repeat the command on other nodes: start them with empty data directories and --peers, and they join it.",
-            "Start the node\(versionRaised ? " with this program: the data's cluster version was raised" : ""). It writes a new admin token to \(adminToken).",
+            "Start the node. It writes a new admin token to \(adminToken).",
             tokensEnded ? "Give staff and programs new tokens: their old ones have ended." : nil,
             mailboxesToSignIn.isEmpty
                 ? nil

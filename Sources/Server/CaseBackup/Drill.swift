@@ -99,16 +99,9 @@ package struct Drill: Sendable {
                 try repair(object.path)
                 let copy: BackupCopy = try repository.get(object.path)
                 oldest = oldest ?? copy
-                // Older programs did not set large files apart, and those get no spares.
-                let chunks = copy.dump.tables.first { $0.name == StoreDump.chunks }?.blocks ?? []
-                let single = Set(copy.dump.chunkKeys.isEmpty ? chunks : [])
                 let names = copy.dump.blocks.filter { seen.insert($0).inserted }
                 _ = try names.map(threads: BackupLimits.fetchesMax) { name in
-                    let path = "blocks/\(group.rawValue)/\(name)"
-                    try ifKept(object) {
-                        guard single.contains(name) else { return try repair(path) }
-                        _ = try repository.get(path) as RowBlock
-                    }
+                    try ifKept(object) { try repair("blocks/\(group.rawValue)/\(name)") }
                 }
             }
         }

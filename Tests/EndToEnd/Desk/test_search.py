@@ -9,7 +9,7 @@ import subprocess
 import pytest
 from playwright.sync_api import expect
 
-from cluster import Refused, until
+from cluster import until
 from stage import Node, Screen
 
 # This is more cases than fit on one page of a list.
@@ -266,8 +266,8 @@ def a_deleted_index_is_reported_and_comes_back(node, archive, sam, pictures):
 
 @pytest.mark.long
 def test_pages_hold_each_case_once(cluster):
-    """Half of the cases have the word, and half have it as a part of their title. Version 4 reads only titles."""
-    node = Node(cluster, "--shards", "4", "--cluster-version-max", "4")
+    """Half of the cases have the word, and half have it as a part of their title."""
+    node = Node(cluster, "--shards", "4")
     node.ctl("agent", "add", "sam", "--role", "supervisor")
     sam = node.ctl("token", "issue", "sam")[0]["secret"]
     folder = node.work / "lamps"
@@ -280,14 +280,4 @@ def test_pages_hold_each_case_once(cluster):
     def found():
         return [hit["id"] for hit in node.ctl("search", "lamp", "--all", token=sam)]
 
-    assert found() == sorted(cases[1::2], reverse=True)
-    cluster.stop(1)
-    node.options = ()
-    node.start()
-
-    def upgrade():
-        with contextlib.suppress(Refused):
-            return node.ctl("cluster", "upgrade")[0]["version"] >= 5
-
-    until("the node has reported its version", upgrade)
-    until("messages are searched too", lambda: found() == sorted(cases, reverse=True))
+    until("all cases are found", lambda: found() == sorted(cases, reverse=True))

@@ -103,17 +103,6 @@ def people(node, browser, mia):
     mia.see("belongs to this team", "main [role=alert]")
 
 
-def former_forms(node, mia):
-    def post(path, **form):
-        assert mia.page.request.post(node.address + path, form=form, headers={"Origin": node.address}).ok, path
-    post("/people/queue", name="Orders", address="orders@example.com")
-    post("/people/silence", name="orders", **{"remind-after": "never", "silence-after": "2d"})
-    post("/people/agent", name="Door", role="intake")
-    queue = entry(node, "queue", "orders")
-    assert (queue["addresses"], queue["remind_after"], queue["silence_after"]) == (["mailto:orders@example.com"], "never", "2d")
-    assert entry(node, "agent", "door")["role"] == "intake"
-
-
 @pytest.mark.long
 def test_an_admin_changes_removes_and_restores_settings(node, browser):
     node.ctl("agent", "add", "mia", "--role", "supervisor", "--admin", "--display-name", "Mia Ek")
@@ -123,4 +112,3 @@ def test_an_admin_changes_removes_and_restores_settings(node, browser):
     a_queue_with_hours_and_targets(node, mia)
     two_admins_at_once(node, mia)
     people(node, browser, mia)
-    former_forms(node, mia)

@@ -13,7 +13,7 @@ def test_reports_on_a_year_add_up(cases, shards, repeats):
     with Cluster() as cluster:
         cluster.protection = lambda _: ["--plaintext"]
         cluster.start([1], "--shards", str(shards))
-        until("all shards have version 5", lambda: cluster.row_counts(1, "figure_marks") == [1] * shards)
+        until("all shards have applied a command", lambda: cluster.row_counts(1, "figure_marks") == [1] * shards)
         cluster.stop(1)
         subprocess.run([f"{BIN}/casebench", "fill-year", "--data-dir", cluster.work / "data-1", "--cases", str(cases)], check=True)
         cluster.start([1], "--shards", str(shards))

@@ -1,6 +1,7 @@
 """Takes three nodes under load to a new program, back again, and forward for good. No client may see an error.
 
-CASECLUSTER_OLD_CASENODE names the old program. Without it, the old program is the new one, told to know only version 4
+The new program is casenode-next, which knows a version that exists only in tests. If CASECLUSTER_OLD_CASENODE names an old
+program, the new one is casenode.
 """
 import concurrent.futures
 import contextlib
@@ -9,11 +10,10 @@ import threading
 
 import pytest
 
-from cluster import CASENODE, NODES, PATIENCE_SECONDS, Refused, until
+from cluster import BIN, CASENODE, NODES, PATIENCE_SECONDS, Refused, until
 
-NEW = CASENODE
 GIVEN = os.environ.get("CASECLUSTER_OLD_CASENODE")
-OLD = [GIVEN] if GIVEN else [*NEW, "--cluster-version-max", "4"]
+OLD, NEW = ([GIVEN], CASENODE) if GIVEN else (CASENODE, [f"{BIN}/casenode-next"])
 EXIT_CONFIGURATION = 78
 
 
@@ -77,6 +77,7 @@ def test_no_client_sees_an_upgrade_or_a_rollback(cluster):
     with load(cluster, solved):
         assert cluster.ctl("admin", "cluster", "upgrade")[0]["version"] == new
     cluster.await_equal_replicas(new)
+    assert GIVEN or cluster.row_counts(1, "gone") == [1] * 3, "each shard has run the migration once"
     for id in solved:
         assert cluster.ctl("sara", "case", "verify", id)[0]["valid"]
     if new > old:

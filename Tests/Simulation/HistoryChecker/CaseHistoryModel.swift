@@ -33,8 +33,6 @@ package enum CaseInput: Sendable {
     case ownerGone(PrincipalID)
     /// An agent was added to the directory again.
     case ownerBack(PrincipalID)
-    /// The case's shard begins to follow the rules of the newest cluster version.
-    case upgraded
 }
 
 /// The result of an operation on a case.
@@ -92,8 +90,6 @@ package struct CaseHistoryModel: SequentialModel {
         var record: CaseRecord?
         /// The principals removed from the directory, sorted.
         var gone: [PrincipalID] = []
-        /// The cluster version whose rules apply.
-        var rules: ClusterVersion
     }
 
     /// The fixed time that the model uses as the current time.
@@ -114,15 +110,10 @@ package struct CaseHistoryModel: SequentialModel {
         )
     }
 
-    /// `rules` apply until the input `upgraded`.
-    package init(
-        _ id: CaseID,
-        service: [QueueID: QueueService] = [:],
-        rules: ClusterVersion = .newest
-    ) {
+    package init(_ id: CaseID, service: [QueueID: QueueService] = [:]) {
         self.id = id
         self.service = service
-        initial = State(rules: rules)
+        initial = State()
     }
 
     /// Returns the state after the operation, or nil if its output is impossible in `state`.
@@ -165,7 +156,6 @@ package struct CaseHistoryModel: SequentialModel {
             }
             guard state.record?.owner == owner else { return next }
             return byTimer(next, .release(note: "gone"), nil) ?? next
-        case .upgraded: return State(record: state.record, gone: state.gone, rules: .newest)
         case .ownerBack(let owner):
             var next = state
             next.gone.removeAll { $0 == owner }
@@ -215,7 +205,7 @@ package struct CaseHistoryModel: SequentialModel {
         switch CaseMachine.step(record, command, at: at, facts: facts) {
         case .success(let step):
             guard output == nil || output == answer(step.receipt) else { return nil }
-            return State(record: timeless(step.record), gone: state.gone, rules: state.rules)
+            return State(record: timeless(step.record), gone: state.gone)
         case .failure: return nil
         }
     }
@@ -229,8 +219,7 @@ package struct CaseHistoryModel: SequentialModel {
         return ShardFacts(
             ownerIsGone: owner.map { state.gone.contains($0) } ?? false,
             candidateIsGone: state.gone.contains(command.candidate),
-            service: service,
-            version: state.rules
+            service: service
         )
     }
 
@@ -245,7 +234,7 @@ package struct CaseHistoryModel: SequentialModel {
         switch CaseMachine.step(state.record, command, at: Self.now, facts: facts, newID: id) {
         case .success(let step):
             guard output == nil || output == answer(step.receipt) else { return nil }
-            return State(record: timeless(step.record), gone: state.gone, rules: state.rules)
+            return State(record: timeless(step.record), gone: state.gone)
         case .failure(let refusal):
             return output == nil || output == .refused(refusal) ? state : nil
         }
@@ -263,8 +252,6 @@ package struct CaseHistoryModel: SequentialModel {
         if record.dueAt != nil { record.dueAt = Self.now }
         record.noReply?.since = Self.now
         if record.noReply?.remindAt != nil { record.noReply?.remindAt = Self.now }
-        record.answeredSolution?.at = Self.now
-        if record.closesNotBefore != nil { record.closesNotBefore = Self.now }
         record.deletion?.at = Self.now
         record.merge?.at = Self.now
         record.merge?.waitsSince = nil

@@ -64,18 +64,14 @@ struct NaiveShard {
     var refused: Set<String> = []
     /// Each case's latest scheduled reply, with the salt of its command.
     var scheduled: [CaseID: (message: ScheduledMessage, by: SaltedActor)] = [:]
-    var version = ClusterVersion.first
 
     subscript(id: CaseID) -> CaseRecord? { positions[id].map { cases[$0] } }
 
     mutating func apply(_ command: ShardCommand, at: Timestamp, index: UInt64) -> ShardResult {
         now = max(now, at)
         expire()
-        version = max(version, command.clusterVersion ?? .first)
         switch command {
-        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail,
-            .onProfile,
-            .eraseProfile:
+        case .putChunk, .erasePage, .onProfile, .eraseProfile:
             preconditionFailure("neither the random log nor a simulation sends this")
         case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)
@@ -85,7 +81,7 @@ struct NaiveShard {
             else { return .refused(.notFound) }
             if claims[found].caseID == nil { claims[found].caseID = id }
             return .claimed(caseID: claims[found].caseID)
-        case .sweep(let epoch, let asOf, let limit):
+        case .sweep(let epoch, let asOf, let limit, _, _):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             guard asOf <= now else { return .refused(.notDue(dueAt: asOf)) }
             let count = sweep(asOf, limit, index)
@@ -353,7 +349,7 @@ struct NaiveShard {
                 salt: salt,
                 assignment: assignment
             )
-            if [.remind, .noAnswer].contains(action.name),
+            if action == .remind,
                 let domain = record.noReply?.mailDomain, !domain.isEmpty
             {
                 command.mail = MailFacts(domain: domain, incarnation: epoch.incarnation)
@@ -389,8 +385,7 @@ struct NaiveShard {
                     since: now,
                     tries: 0,
                     isAwaited: copy == 0
-                        && (command.actor.role.isStaff
-                            || [.noAnswer, .emailReplies].contains(command.action)),
+                        && (command.actor.role.isStaff || command.action == .emailReplies),
                     problem: ""
                 )
             }
@@ -471,8 +466,7 @@ struct NaiveShard {
         let facts = ShardFacts(
             ownerIsGone: (old?.owner ?? old?.moved?.owner).map { gone.contains($0) } ?? false,
             candidateIsGone: gone.contains(command.candidate),
-            service: service.queues,
-            version: version
+            service: service.queues
         )
         switch CaseMachine.step(old, command, at: now, facts: facts, newID: newID) {
         case .failure(let refusal): return .refused(refusal)

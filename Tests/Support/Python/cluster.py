@@ -207,9 +207,8 @@ class Cluster:
                 yield file
 
     def row_counts(self, node, table):
-        """The rows of a table in each shard. A table has none until the migration that adds it is committed."""
-        return [file.execute("SELECT count(*) FROM sqlite_master WHERE name = ?", [table]).fetchone()[0]
-                and file.execute(f"SELECT count(*) FROM {table}").fetchone()[0] for file in self.files(node)]
+        """The rows of a table in each shard."""
+        return [file.execute(f"SELECT count(*) FROM {table}").fetchone()[0] for file in self.files(node)]
 
     def await_equal_replicas(self, version):
         """Waits until all shards follow a version, with the same schema and rows on each node."""

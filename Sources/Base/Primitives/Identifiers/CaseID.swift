@@ -1,15 +1,15 @@
 /// A 60-bit case id. It contains the shard, so any node can route by it. It increases over time, so
 /// rows are inserted in key order.
 ///
-/// From the most significant bit, it has 40 bits of time (10 ms units since 2025-01-01 UTC, enough
-/// until 2373), 10 bits of shard and 10 bits of sequence. Its text form is 12 Crockford base-32
+/// From the most significant bit, it has 40 bits of time (10 ms units since 2000-01-01 UTC, enough
+/// until 2348), 10 bits of shard and 10 bits of sequence. Its text form is 12 Crockford base-32
 /// characters and a check character.
 public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomStringConvertible {
     /// The id as a number below 2^60.
     public let rawValue: UInt64
 
-    /// The origin of the time field, 2025-01-01T00:00:00Z.
-    public static let epoch = Timestamp(millisecondsSince1970: 1_735_689_600_000)
+    /// The origin of the time field, 2000-01-01T00:00:00Z, so that an imported case can keep its date.
+    public static let epoch = Timestamp(millisecondsSince1970: 946_684_800_000)
     /// The resolution of the timestamp in a case id, in milliseconds.
     public static let tickMilliseconds: Int64 = 10
     /// The maximum number of ids that a shard can create per 10 ms tick. Further ids use the next

@@ -6,7 +6,7 @@
 public struct ClusterVersion: Hashable, Comparable, Sendable, CustomStringConvertible,
     ExpressibleByIntegerLiteral, ProtoWrapper
 {
-    /// The version number, starting at 1.
+    /// The version number.
     public let rawValue: UInt32
 
     /// Wraps a number.
@@ -14,12 +14,10 @@ public struct ClusterVersion: Hashable, Comparable, Sendable, CustomStringConver
     /// Wraps a number.
     public init(integerLiteral number: UInt32) { rawValue = number }
 
-    /// The version at which every log begins. Every program can open data of this version.
-    public static var first: ClusterVersion { 1 }
-    /// The oldest version that a cluster can work in. An older one must be upgraded first.
-    public static var oldestSupported: ClusterVersion { 4 }
+    /// The version at which every log begins. Lower numbers were never released, and are refused.
+    public static var first: ClusterVersion { 6 }
     /// The newest version that this program knows.
-    public static var newest: ClusterVersion { 5 }
+    public static var newest: ClusterVersion { first }
 
     /// Orders by number.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }

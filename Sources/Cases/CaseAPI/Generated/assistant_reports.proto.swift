@@ -290,12 +290,6 @@ public struct AssistedCasesResponse: Hashable, Sendable, CallMessage {
         self.nextPageToken = try reader.plain(2)
     }
 
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.cases { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
-
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token"] }
 }
 

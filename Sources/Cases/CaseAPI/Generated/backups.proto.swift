@@ -84,7 +84,7 @@ public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
     /// Whether to encrypt a backup without `key`, with a key that the cluster makes and puts into the
     /// rescue file. By default the present backup stays as it is, and a new one is encrypted if it is in S3.
     public var encrypt: Bool?
-    /// The session token of temporary S3 credentials. Needs cluster version 5.
+    /// The session token of temporary S3 credentials.
     public var sessionToken: String = ""
 
     public init() {}
@@ -150,7 +150,7 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
     public var problem: String
     /// True if the backup itself is damaged, rather than out of reach.
     public var foundDamage: Bool
-    /// Names the missing spare objects that the drill wrote. A crash or an older program leaves them out.
+    /// Names the missing spare objects that the drill wrote. A crash leaves them out.
     public var completed: String
 
     public init(
@@ -200,12 +200,6 @@ public struct BackupDrill: Hashable, Sendable, ProtoMessage {
         guard left.foundDamage == right.foundDamage else { return false }
         guard left.completed.hasSameBytes(as: right.completed) else { return false }
         return true
-    }
-
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.completed.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "started_at", 2: "finished_at", 3: "shards", 4: "cases", 5: "problem", 6: "found_damage", 7: "completed"] }
@@ -298,12 +292,6 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
             self.gapUntilMs = try reader.plain(14)
             self.damagedBeforeMs = try reader.plain(15)
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.drill.versionNeeded)
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -392,7 +380,6 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before"] }
 }

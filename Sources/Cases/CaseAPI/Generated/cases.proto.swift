@@ -180,16 +180,12 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         ///
         /// You become the owner as with a reply now. The customer sees nothing until then. The reply
         /// becomes a draft if the customer writes first, or if the case gets another owner or reply, or
-        /// ends. A case has one scheduled reply at a time. Needs cluster version 5.
+        /// ends. A case has one scheduled reply at a time.
         case scheduleReply(ScheduleAction)
         /// Send the scheduled reply now, as your own.
         case sendScheduledReply(SendScheduledAction)
         /// Cancel the scheduled reply; it stays on the case as a draft.
         case cancelScheduledReply(CancelScheduledAction)
-        /// As a supervisor, answer a waiting case and leave it in its queue.
-        ///
-        /// Withdrawn in cluster version 5.
-        case answerWithoutTaking(TextAction)
         /// Write an internal note, which only staff can read.
         ///
         /// @name mentions a colleague who may read the case, and puts it into their list of mentions.
@@ -351,7 +347,6 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .scheduleReply(let value): writer.put(54, value)
             case .sendScheduledReply(let value): writer.put(55, value)
             case .cancelScheduledReply(let value): writer.put(56, value)
-            case .answerWithoutTaking(let value): writer.put(45, value)
             case .note(let value): writer.put(11, value)
             case .draft(let value): writer.put(43, value)
             case .requestInfo(let value): writer.put(18, value)
@@ -417,7 +412,6 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 54: self.action = .scheduleReply(try reader.take())
             case 55: self.action = .sendScheduledReply(try reader.take())
             case 56: self.action = .cancelScheduledReply(try reader.take())
-            case 45: self.action = .answerWithoutTaking(try reader.take())
             case 11: self.action = .note(try reader.take())
             case 43: self.action = .draft(try reader.take())
             case 18: self.action = .requestInfo(try reader.take())
@@ -460,7 +454,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 51: self.action = .review(try reader.take())
             default: break
             }
-            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59])
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 44, 46, 47, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59])
             self.bcc = try reader.repeated(60)
             self.keepOpen = try reader.plain(65)
             self.articles = try reader.known(190)
@@ -509,7 +503,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         _modify { Box.makeUnique(&box); yield &box.value.files }
     }
     /// If true, only the addresses in `copy_to` get a copy. An address that joined the customer's CC
-    /// list since the caller read it then gets none. Ignored below cluster version 5.
+    /// list since the caller read it then gets none.
     public var onlyCopyTo: Bool {
         get { box.value.onlyCopyTo }
         _modify { Box.makeUnique(&box); yield &box.value.onlyCopyTo }
@@ -521,18 +515,17 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     }
     /// Bcc addresses for this one comment, question or solution. Only staff can read them, and they
     /// count towards the limit of `copy_to`. An address that is also in Cc is removed from there.
-    /// Needs cluster version 5.
     public var bcc: [String] {
         get { box.value.bcc }
         _modify { Box.makeUnique(&box); yield &box.value.bcc }
     }
     /// The article that a staff comment, question or solution quotes, and those that were suggested
-    /// for it. Ignored below cluster version 5.
+    /// for it.
     public var articles: ArticleUse? {
         get { box.value.articles }
         _modify { Box.makeUnique(&box); yield &box.value.articles }
     }
-    /// An AI agent's reason for `escalate`, as a code for the reports. Ignored below cluster version 5.
+    /// An AI agent's reason for `escalate`, as a code for the reports.
     public var handOver: HandOverReason? {
         get { box.value.handOver }
         _modify { Box.makeUnique(&box); yield &box.value.handOver }
@@ -549,7 +542,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 45: "answer_without_taking", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {
@@ -751,23 +744,18 @@ public struct TextAction: Hashable, Sendable, CallMessage {
 public struct QuestionAction: Hashable, Sendable, CallMessage {
     /// The question.
     public var text: String = ""
-    /// Exempts this case from the queue's rule that resolves cases whose customer does not reply. That
-    /// rule was withdrawn in cluster version 5.
-    public var keepOpen: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.keepOpen)
         writer.plain(1, self.text)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.text = try reader.plain(1)
-        self.keepOpen = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "keep_open"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text"] }
 }
 
 /// An action that takes a reason.
@@ -1107,7 +1095,6 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var changedSinceMs: Int64 = 0
         internal var needsHelpFrom: String = ""
         internal var words: String = ""
-        internal var mayBeOver: Bool = false
         internal var channel: CaseChannel?
         internal var inCall: Bool = false
         internal var mentionsMe: Bool = false
@@ -1120,7 +1107,6 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.optional(70, self.channel)
             writer.plain(15, self.needsHelpFrom)
             writer.plain(14, self.unread)
-            writer.plain(13, self.mayBeOver)
             writer.plain(12, self.changedSinceMs)
             writer.repeated(11, self.priorities)
             writer.plain(10, self.words)
@@ -1148,7 +1134,6 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             self.words = try reader.plain(10)
             self.priorities = try reader.repeated(11)
             self.changedSinceMs = try reader.plain(12)
-            self.mayBeOver = try reader.plain(13)
             self.unread = try reader.plain(14)
             self.needsHelpFrom = try reader.plain(15)
             self.channel = try reader.known(70)
@@ -1246,12 +1231,6 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.words }
         _modify { Box.makeUnique(&box); yield &box.value.words }
     }
-    /// Matches only cases whose customer may need no further help: the customer replied to a solution
-    /// or to an AI agent, or did not reply to a question. Staff only. Withdrawn in cluster version 5.
-    public var mayBeOver: Bool {
-        get { box.value.mayBeOver }
-        _modify { Box.makeUnique(&box); yield &box.value.mayBeOver }
-    }
     /// Matches only cases whose first contact arrived through this channel.
     public var channel: CaseChannel? {
         get { box.value.channel }
@@ -1279,7 +1258,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 13: "may_be_over", 70: "channel", 105: "in_call", 240: "mentions_me"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 70: "channel", 105: "in_call", 240: "mentions_me"] }
 }
 
 /// A request to count cases.
@@ -1481,12 +1460,6 @@ public struct EmailPreview: Hashable, Sendable, CallMessage {
         self.attachments = try reader.repeated(8)
     }
 
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.attachments { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
-
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "from_name", 2: "from_address", 3: "to_name", 4: "to_address", 5: "subject", 6: "text", 7: "html", 8: "attachments"] }
 }
 
@@ -1530,12 +1503,6 @@ public struct ListResponse: Hashable, Sendable, CallMessage {
         self.cases = try reader.repeated(1)
         self.nextPageToken = try reader.plain(2)
         self.reach = try reader.optional(3)
-    }
-
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.cases { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token", 3: "reach"] }
@@ -1618,12 +1585,6 @@ public struct HistoryResponse: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.entries = try reader.repeated(1)
         self.more = try reader.plain(2)
-    }
-
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.entries { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entries", 2: "more"] }
@@ -2075,12 +2036,10 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var fields: [CustomField] = []
         internal var aids: WritingAids?
         internal var views: [CountedView] = []
-        internal var savesViews: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(211, self.savesViews)
             writer.repeated(210, self.views)
             writer.optional(180, self.aids)
             writer.repeated(150, self.fields)
@@ -2116,16 +2075,6 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             self.fields = try reader.repeated(150)
             self.aids = try reader.optional(180)
             self.views = try reader.repeated(210)
-            self.savesViews = try reader.plain(211)
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.opened { needed = max(needed, item.versionNeeded) }
-            for item in self.lists { needed = max(needed, item.versionNeeded) }
-            needed = max(needed, self.history.versionNeeded)
-            needed = max(needed, self.customersCases.versionNeeded)
-            return needed
         }
     }
 
@@ -2203,8 +2152,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.fields }
         _modify { Box.makeUnique(&box); yield &box.value.fields }
     }
-    /// The help that is on offer for a reply. Set only if the request has a `case_id`, and the cluster
-    /// is at version 5 or later.
+    /// The help that is on offer for a reply. Set only if the request has a `case_id`.
     public var aids: WritingAids? {
         get { box.value.aids }
         _modify { Box.makeUnique(&box); yield &box.value.aids }
@@ -2213,11 +2161,6 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public var views: [CountedView] {
         get { box.value.views }
         _modify { Box.makeUnique(&box); yield &box.value.views }
-    }
-    /// True if the cluster is at version 5 or later, so that views can be saved.
-    public var savesViews: Bool {
-        get { box.value.savesViews }
-        _modify { Box.makeUnique(&box); yield &box.value.savesViews }
     }
 
     public init(
@@ -2230,9 +2173,8 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields", 180: "aids", 210: "views", 211: "saves_views"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields", 180: "aids", 210: "views"] }
 }
 
 /// The parts of the knowledge base and the AI agent that can help an agent to write.
@@ -2425,12 +2367,6 @@ public struct GetFileResponse: Hashable, Sendable, CallMessage {
         self.viewableType = try reader.plain(4)
     }
 
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if let item = self.file { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
-
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file", 2: "content", 3: "more", 4: "viewable_type"] }
 }
 
@@ -2443,7 +2379,6 @@ package enum CasesMethods {
     package static let search = ProtocolMethod<SearchRequest, SearchResponse>(path: "/casecluster.v1.Cases/Search")
     package static let count = ProtocolMethod<CountRequest, CountResponse>(path: "/casecluster.v1.Cases/Count")
     package static let desk = ProtocolMethod<DeskRequest, DeskResponse>(path: "/casecluster.v1.Cases/Desk")
-    package static let figures = ProtocolMethod<FiguresRequest, FiguresResponse>(path: "/casecluster.v1.Cases/Figures")
     package static let report = ProtocolMethod<ReportRequest, CaseReport>(path: "/casecluster.v1.Cases/Report")
     package static let history = ProtocolMethod<HistoryRequest, HistoryResponse>(path: "/casecluster.v1.Cases/History")
     package static let look = ProtocolMethod<GetRequest, LookersResponse>(path: "/casecluster.v1.Cases/Look")

@@ -371,7 +371,7 @@ public struct SetSettingsRequest: Hashable, Sendable, CallMessage {
     /// The new values, at most 64. An empty value restores the default.
     public var settings: [NamedValue] = []
     /// Values that the caller has read, at most 64. If a setting has another value by now, the call is
-    /// refused with `directory-changed`. Ignored below cluster version 5.
+    /// refused with `directory-changed`.
     public var expected: [NamedValue] = []
 
     public init() {}

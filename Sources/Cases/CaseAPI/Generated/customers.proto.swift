@@ -192,12 +192,6 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage {
         self.caseCount = try reader.plain(4)
     }
 
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.cases { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
-
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "cases", 3: "next_page_token", 4: "case_count"] }
 }
 

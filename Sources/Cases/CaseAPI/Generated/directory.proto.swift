@@ -314,14 +314,13 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.problems }
     }
     /// True if an agent, supervisor or reviewer has the admin permission, and so may also do all that
-    /// the role admin may. Needs cluster version 5.
+    /// the role admin may.
     public var admin: Bool {
         get { box.value.admin }
         _modify { Box.makeUnique(&box); yield &box.value.admin }
     }
     /// The address that gets a staff member's invitation and sign-in links. Another staff member's
-    /// address is refused with `exists`, and a queue's or mailbox's with `in-use`. Needs cluster
-    /// version 5.
+    /// address is refused with `exists`, and a queue's or mailbox's with `in-use`.
     public var email: String {
         get { box.value.email }
         _modify { Box.makeUnique(&box); yield &box.value.email }
@@ -339,7 +338,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.setup }
     }
     /// True if an agent or supervisor gets emails about assignments, replies and mentions while they are
-    /// offline. The emails go to `email`. Needs cluster version 5.
+    /// offline. The emails go to `email`.
     public var emailNotifications: Bool {
         get { box.value.emailNotifications }
         _modify { Box.makeUnique(&box); yield &box.value.emailNotifications }
@@ -900,8 +899,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var team: String = ""
         internal var displayName: String = ""
         internal var addresses: [String] = []
-        internal var commentPends: Bool = false
-        internal var keepsOpen: Bool = false
+        internal var commentPends: Bool?
         internal var acknowledges: Bool = false
         internal var signature: String = ""
         internal var skills: [String] = []
@@ -917,8 +915,6 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var remindAfter: String = ""
         internal var reminder: String = ""
         internal var silenceAfter: String = ""
-        internal var silenceSolves: Bool = false
-        internal var silenceMessage: String = ""
         internal var helpers: [String] = []
         internal var aiAgent: Bool = false
 
@@ -926,10 +922,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(170, self.aiAgent)
-            writer.plain(65, self.keepsOpen)
             writer.repeated(26, self.helpers)
-            writer.plain(25, self.silenceMessage)
-            writer.plain(24, self.silenceSolves)
             writer.plain(23, self.silenceAfter)
             writer.plain(22, self.reminder)
             writer.plain(21, self.remindAfter)
@@ -945,7 +938,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.repeated(8, self.skills)
             writer.plain(7, self.signature)
             writer.plain(6, self.acknowledges)
-            writer.plain(5, self.commentPends)
+            writer.optional(5, self.commentPends)
             writer.repeated(4, self.addresses)
             writer.plain(3, self.displayName)
             writer.plain(2, self.team)
@@ -957,7 +950,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.team = try reader.plain(2)
             self.displayName = try reader.plain(3)
             self.addresses = try reader.repeated(4)
-            self.commentPends = try reader.plain(5)
+            self.commentPends = try reader.optional(5)
             self.acknowledges = try reader.plain(6)
             self.signature = try reader.plain(7)
             self.skills = try reader.repeated(8)
@@ -973,10 +966,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.remindAfter = try reader.plain(21)
             self.reminder = try reader.plain(22)
             self.silenceAfter = try reader.plain(23)
-            self.silenceSolves = try reader.plain(24)
-            self.silenceMessage = try reader.plain(25)
             self.helpers = try reader.repeated(26)
-            self.keepsOpen = try reader.plain(65)
             self.aiAgent = try reader.plain(170)
         }
     }
@@ -1004,17 +994,10 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.addresses }
     }
     /// If true, a case changes to the status pending (waiting for the customer) when its owner adds a
-    /// public comment. From cluster version 5 on, this is the default: responses have the opposite of
-    /// `keeps_open` here, and the value in a request is ignored.
-    public var commentPends: Bool {
+    /// public comment. Unset in a request means true.
+    public var commentPends: Bool? {
         get { box.value.commentPends }
         _modify { Box.makeUnique(&box); yield &box.value.commentPends }
-    }
-    /// If true, a case stays open after its owner's reply instead of becoming pending. Ignored below
-    /// cluster version 5.
-    public var keepsOpen: Bool {
-        get { box.value.keepsOpen }
-        _modify { Box.makeUnique(&box); yield &box.value.keepsOpen }
     }
     /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
     /// machine-generated.
@@ -1113,20 +1096,6 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.silenceAfter }
         _modify { Box.makeUnique(&box); yield &box.value.silenceAfter }
     }
-    /// If true, a case is resolved automatically when the customer leaves a human agent's question
-    /// unanswered for the time in `silence_after`. The customer is notified. Withdrawn in cluster
-    /// version 5.
-    public var silenceSolves: Bool {
-        get { box.value.silenceSolves }
-        _modify { Box.makeUnique(&box); yield &box.value.silenceSolves }
-    }
-    /// The message sent to a customer whose case is resolved because they did not answer (see
-    /// `silence_solves`). At most 1,024 bytes. Empty selects the default text in the customer's
-    /// language.
-    public var silenceMessage: String {
-        get { box.value.silenceMessage }
-        _modify { Box.makeUnique(&box); yield &box.value.silenceMessage }
-    }
     /// The supervisors who are alerted about late or urgent cases, at most 32. Empty means all
     /// supervisors of the team.
     public var helpers: [String] {
@@ -1134,7 +1103,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.helpers }
     }
     /// If true, the built-in AI agent gets the new emails and chats first. It quotes an article that
-    /// may be sent automatically, or escalates to the queue's agents. Needs cluster version 5.
+    /// may be sent automatically, or escalates to the queue's agents.
     public var aiAgent: Bool {
         get { box.value.aiAgent }
         _modify { Box.makeUnique(&box); yield &box.value.aiAgent }
@@ -1151,7 +1120,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 65: "keeps_open", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 24: "silence_solves", 25: "silence_message", 26: "helpers", 170: "ai_agent"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent"] }
 }
 
 /// A text that staff send often. With steps, it is a macro.
@@ -1161,7 +1130,7 @@ public struct SavedReply: Hashable, Sendable, CallMessage {
     /// The text, at most 8,192 bytes. The desk replaces `{customer}`, `{first_name}` and `{agent}` with
     /// names. It may be empty if there are steps.
     public var text: String = ""
-    /// The changes that go with the text. Steps need cluster version 5.
+    /// The changes that go with the text.
     public var steps: MacroSteps = .init()
 
     public init() {}
@@ -1772,7 +1741,7 @@ public struct IssueTokenRequest: Hashable, Sendable, CallMessage {
     public var lifetime: String = ""
     /// If true, the token is valid only for a single sign-in to the web UI.
     public var signsInOnce: Bool = false
-    /// Tells people the token's use, such as `CRM`. At most 256 bytes. Needs cluster version 5.
+    /// Tells people the token's use, such as `CRM`. At most 256 bytes.
     public var name: String = ""
 
     public init() {}

@@ -228,12 +228,6 @@ public struct SamplesResponse: Hashable, Sendable, CallMessage {
         self.cases = try reader.repeated(1)
     }
 
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.cases { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
-
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases"] }
 }
 

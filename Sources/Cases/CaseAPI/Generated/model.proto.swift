@@ -99,8 +99,7 @@ public enum ListOrder: UInt8, ProtoEnumeration {
     case liveFirst = 6
     /// By `Case.stage`. Within a stage, urgent cases come first, then the earliest SLA target, the
     /// highest priority and the oldest case. The last stage has the most recently changed case first.
-    /// Staff only. Below cluster version 5, unassigned cases come in queue order, and any other list
-    /// has the most recently changed case first.
+    /// Staff only.
     case work = 7
 
     public var label: String {
@@ -775,12 +774,6 @@ public struct Escalation: Hashable, Sendable, ProtoMessage {
         return true
     }
 
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if self.cause != nil { needed = max(needed, 5) }
-        return needed
-    }
-
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "by", 2: "reason", 3: "target", 190: "cause"] }
 }
 
@@ -1097,8 +1090,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var draft: Draft?
         internal var isOutline: Bool = false
         internal var noAnswer: Bool = false
-        internal var silenceSolves: Bool = false
-        internal var mayBeOver: Bool = false
         internal var messageIsOptional: Bool = false
         internal var senders: [Sender] = []
         internal var review: Review?
@@ -1134,8 +1125,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.repeated(55, self.senders)
             writer.repeated(54, self.helpCalls)
             writer.plain(53, self.messageIsOptional)
-            writer.plain(52, self.mayBeOver)
-            writer.plain(51, self.silenceSolves)
             writer.plain(50, self.noAnswer)
             writer.plain(46, self.unread)
             writer.plain(45, self.noWay)
@@ -1223,8 +1212,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.noWay = try reader.plain(45)
             self.unread = try reader.plain(46)
             self.noAnswer = try reader.plain(50)
-            self.silenceSolves = try reader.plain(51)
-            self.mayBeOver = try reader.plain(52)
             self.messageIsOptional = try reader.plain(53)
             self.helpCalls = try reader.repeated(54)
             self.senders = try reader.allKnown(55)
@@ -1241,13 +1228,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isMerged = try reader.plain(140)
             self.scheduledReply = try reader.optional(150)
             self.mentions = try reader.repeated(240)
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.escalation { needed = max(needed, item.versionNeeded) }
-            if let item = self.scheduledReply { needed = max(needed, item.versionNeeded) }
-            return needed
         }
     }
 
@@ -1484,17 +1464,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.noAnswer }
         _modify { Box.makeUnique(&box); yield &box.value.noAnswer }
     }
-    /// True if the case will be resolved at due_at unless the customer replies. Staff only. Withdrawn
-    /// in cluster version 5.
-    public var silenceSolves: Bool {
-        get { box.value.silenceSolves }
-        _modify { Box.makeUnique(&box); yield &box.value.silenceSolves }
-    }
-    /// Withdrawn: never set.
-    public var mayBeOver: Bool {
-        get { box.value.mayBeOver }
-        _modify { Box.makeUnique(&box); yield &box.value.mayBeOver }
-    }
     /// True if an agent may resolve the case without writing a message. This requires that the
     /// customer has already had a reply or has phoned, and that their last message did not reject a
     /// solution. Staff only.
@@ -1588,9 +1557,8 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 51: "silence_solves", 52: "may_be_over", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1678,12 +1646,6 @@ public struct ScheduledReply: Hashable, Sendable, CallMessage {
         self.resolves = try reader.plain(6)
         self.keepOpen = try reader.plain(7)
         self.message = try reader.optional(8)
-    }
-
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if let item = self.message { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "send_at", 4: "is_draft", 5: "hold_reason", 6: "resolves", 7: "keep_open", 8: "message"] }
@@ -1958,12 +1920,6 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
         return true
     }
 
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.isRedacted.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
-
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256", 145: "is_redacted"] }
 }
 
@@ -2052,12 +2008,6 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isRedacted = try reader.plain(145)
             self.articles = try reader.known(190)
             self.handOver = try reader.known(191)
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            for item in self.attachments { needed = max(needed, item.versionNeeded) }
-            return needed
         }
     }
 
@@ -2207,7 +2157,6 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 191: "hand_over"] }
 }

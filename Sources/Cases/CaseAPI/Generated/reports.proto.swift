@@ -74,10 +74,13 @@ public struct ReportRequest: Hashable, Sendable, CallMessage {
     public var channel: CaseChannel?
     /// Counts only cases with this tag, unless empty. It can't be combined with a breakdown by tag.
     public var tag: String = ""
+    /// In place of `by`: breaks each point of the series down by all of these dimensions.
+    public var seriesBy: [StatisticsDimension] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(11, self.seriesBy)
         writer.plain(10, self.tag)
         writer.optional(9, self.channel)
         writer.plain(8, self.agent)
@@ -101,9 +104,10 @@ public struct ReportRequest: Hashable, Sendable, CallMessage {
         self.agent = try reader.plain(8)
         self.channel = try reader.known(9)
         self.tag = try reader.plain(10)
+        self.seriesBy = try reader.repeated(11)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "days", 4: "interval", 5: "by", 6: "queue", 7: "team", 8: "agent", 9: "channel", 10: "tag"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "days", 4: "interval", 5: "by", 6: "queue", 7: "team", 8: "agent", 9: "channel", 10: "tag", 11: "series_by"] }
 }
 
 /// The statistics of a period.
@@ -122,6 +126,7 @@ public struct CaseReport: Hashable, Sendable, CallMessage {
     /// and the last one short. The backlog of each point gives the backlog trend.
     public var series: [Statistics] = []
     /// The whole period for each value of the request's `by` that has any data, sorted by name.
+    /// With `series_by`: a row for each point and combination, oldest first. At most 10,000 rows.
     public var groups: [Statistics] = []
     /// The cases created in each hour of the week: 168 numbers, beginning with Monday 00:00.
     public var busiestHours: [UInt64] = []
@@ -155,29 +160,6 @@ public struct CaseReport: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "first_day", 2: "last_day", 3: "zone", 4: "interval", 5: "total", 6: "series", 7: "groups", 8: "busiest_hours", 9: "now"] }
-}
-
-/// A request for statistics.
-public struct FiguresRequest: Hashable, Sendable, CallMessage {
-    /// The number of recent days, including today, in the cluster's time zone: 1 to 366. 0 selects the
-    /// default of 1.
-    public var days: UInt32 = 0
-    /// The dimensions to group each day by. The result is limited to 10,000 rows.
-    public var by: [StatisticsDimension] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(2, self.by)
-        writer.plain(1, self.days)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.days = try reader.plain(1)
-        self.by = try reader.repeated(2)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "by"] }
 }
 
 /// The statistics of one interval or group. Cases are counted, not events: the guide's page
@@ -435,22 +417,4 @@ public struct Durations: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count", 2: "average_ms", 3: "median_ms", 4: "p90_ms"] }
-}
-
-/// The requested statistics.
-public struct FiguresResponse: Hashable, Sendable, CallMessage {
-    /// The rows, sorted by day and then by group. Rows without data are omitted.
-    public var rows: [Statistics] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(1, self.rows)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.rows = try reader.repeated(1)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "rows"] }
 }

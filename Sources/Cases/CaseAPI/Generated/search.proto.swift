@@ -48,8 +48,6 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
     /// True if older cases were matched by whole words only. `ListRequest.words` finds parts of words
     /// in the titles, names and numbers of all cases.
     public var partsLimited: Bool = false
-    /// True if messages were not searched, because the cluster's version is below 5.
-    public var titlesOnly: Bool = false
     /// The filters with an unknown value, such as `queue:nowhere`. They were searched as words.
     public var unknownFilters: [String] = []
     /// Up to five customers whose profile matches the words, without their notes. Only for agents and
@@ -72,7 +70,6 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
         writer.plain(10, self.words)
         writer.repeated(9, self.customers)
         writer.repeated(8, self.unknownFilters)
-        writer.plain(7, self.titlesOnly)
         writer.plain(6, self.partsLimited)
         writer.plain(5, self.indexedSinceMs)
         writer.plain(4, self.incomplete)
@@ -88,7 +85,6 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
         self.incomplete = try reader.plain(4)
         self.indexedSinceMs = try reader.plain(5)
         self.partsLimited = try reader.plain(6)
-        self.titlesOnly = try reader.plain(7)
         self.unknownFilters = try reader.repeated(8)
         self.customers = try reader.repeated(9)
         self.words = try reader.plain(10)
@@ -96,13 +92,7 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
         self.unsupported = try reader.repeated(12)
     }
 
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.hits { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 7: "titles_only", 8: "unknown_filters", 9: "customers", 10: "words", 11: "suggested_filters", 12: "unsupported"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "hits", 2: "next_page_token", 3: "searched_since", 4: "incomplete", 5: "indexed_since", 6: "parts_limited", 8: "unknown_filters", 9: "customers", 10: "words", 11: "suggested_filters", 12: "unsupported"] }
 }
 
 /// A case that a search found.
@@ -127,12 +117,6 @@ public struct SearchHit: Hashable, Sendable, CallMessage {
         if let value: Case = try reader.optional(1) { self.record = value }
         self.title = try reader.repeated(2)
         self.passages = try reader.repeated(3)
-    }
-
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.record.versionNeeded)
-        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "record", 2: "title", 3: "passages"] }

@@ -81,12 +81,6 @@ public struct WebhookEvent: Hashable, Sendable, CallMessage, CustomReflectable {
             self.text = try reader.plain(4)
             if let value: WebhookChange = try reader.optional(5) { self.data = value }
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.data.versionNeeded)
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -127,7 +121,6 @@ public struct WebhookEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    public var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "type", 3: "timestamp", 4: "text", 5: "data"] }
 }
@@ -181,13 +174,6 @@ public struct WebhookChange: Hashable, Sendable, CallMessage {
         self.record = try reader.optional(8)
         self.entries = try reader.repeated(9)
         self.truncated = try reader.plain(10)
-    }
-
-    public var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if let item = self.record { needed = max(needed, item.versionNeeded) }
-        for item in self.entries { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 7: "url", 8: "record", 9: "entries", 10: "truncated"] }

@@ -340,12 +340,6 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
             self.obstacle = try reader.optional(5)
             self.chats = try reader.plain(100)
         }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if !self.chats.isProtoDefault { needed = max(needed, 5) }
-            return needed
-        }
     }
 
     /// Sorted by name.
@@ -369,12 +363,6 @@ package struct DispatchBoard: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.agents = try reader.repeated(1)
         self.lanes = try reader.repeated(2)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.lanes { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 }
 
@@ -473,12 +461,6 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         self.missedBy = try reader.optional(13)
         self.ringsUntil = try reader.optional(100)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if self.ringsUntil != nil { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// How far the dispatcher has read a shard.
@@ -570,11 +552,5 @@ package struct DispatchPage: Hashable, Sendable, ProtoMessage {
         self.cases = try reader.repeated(1)
         self.next = try reader.plain(2)
         self.isLast = try reader.plain(3)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.cases { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 }

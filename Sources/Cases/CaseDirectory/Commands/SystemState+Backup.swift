@@ -57,9 +57,6 @@ extension SystemState {
 
 // Commands that restore a cluster from a backup and then resume its normal operation.
 extension SystemState {
-    /// The first cluster version in which a restored cluster stays paused until an admin resumes
-    /// it. Restoring an older backup upgrades it to this version.
-    package static let restoreVersion: ClusterVersion = 4
     /// Overdue cases are not closed automatically for this long after a restored cluster resumes
     /// service. This gives users time to redo the changes that the restore lost.
     private static let graceAfterRestore = TimeSpan.days(1)
@@ -97,7 +94,6 @@ extension SystemState {
     ) throws(SystemRefusal) -> String {
         guard var identity = cluster else { throw .notInitialized }
         identity.id = id
-        identity.version = max(identity.version, Self.restoreVersion)
         store(.cluster(identity))
         _ = try begin(incarnation: identity.incarnation + 1)
         store(.restoration(restoration))

@@ -5,8 +5,7 @@ extension SystemState {
     /// True while the setup link works: the directory has never held a principal besides the
     /// cluster's first admin. Once false, it stays false, because removed names are remembered.
     package var awaitsSetup: Bool {
-        clusterVersion >= 5 && principalTable.count == 1 && formerNames.count == 0
-            && restoration == nil
+        principalTable.count == 1 && formerNames.count == 0 && restoration == nil
     }
 
     /// Adds the first account, all or nothing. The audit log names that account as the author.

@@ -16,7 +16,7 @@ extension SystemState {
             createdAt: meta.now,
             shardCount: founding.shardCount,
             incarnation: founding.incarnation,
-            version: versions.min() ?? 1,
+            version: versions.min() ?? .first,
             secret: founding.secret
         )
         store(.cluster(identity))
@@ -27,7 +27,7 @@ extension SystemState {
         store(.queue(WorkQueue(id: QueueID(Self.defaultID), team: TeamID(Self.defaultID))))
         store(.principal(DirectoryEntry(id: founding.admin, role: .admin)))
         store(.token(accessToken(token, role: .admin)))
-        if identity.version >= 5 { store(Trigger.spamFilter.record) }
+        store(Trigger.spamFilter.record)
         meta.directoryVersion += 1
         meta.mapVersion += 1
         assert(shardMap.count == Int(founding.shardCount))
@@ -98,8 +98,11 @@ extension SystemState {
         }
         try checkAddress(member.peerAddress, field: "member.peer_address")
         try checkAddress(member.clientAddress, field: "member.client_address")
-        guard member.versionKnown >= 1 else {
-            throw .invalid(field: "member.version_known", reason: "takes 1 and up")
+        guard member.versionKnown >= .first else {
+            throw .invalid(
+                field: "member.version_known",
+                reason: "takes \(ClusterVersion.first) and up"
+            )
         }
     }
 
@@ -331,10 +334,6 @@ extension SystemState {
         for member in activeMembers where member.versionKnown < version {
             throw .versionUnknown(to: member.id, known: member.versionKnown)
         }
-        if identity.version < 5, version >= 5 {
-            store(Trigger.spamFilter.record)
-            meta.directoryVersion += 1
-        }
         if version > identity.version {
             identity.version = version
             store(.cluster(identity))
@@ -357,20 +356,7 @@ extension SystemState {
             throw .tooMany(field: "settings", limit: UInt32(SystemLimits.settingsPerCommandMax))
         }
         var changed = settings
-        for pair in pairs {
-            // Reject a later version's setting as unknown. Replicas with older software do not
-            // know it, and all replicas must reach the same result.
-            if clusterVersion < ClusterSettings.version(of: pair.name) {
-                throw .notFound(field: "setting", id: pair.name)
-            }
-            // Older programs take no directory. Refusals are stored, so their words must match too.
-            if pair.name == "mail-relay", clusterVersion < 5,
-                ClusterSettings.relayURL(pair.value) == nil
-            {
-                throw .invalid(field: pair.name, reason: "takes \(ClusterSettings.relayURLForm)")
-            }
-            try changed.set(pair.name, to: pair.value)
-        }
+        for pair in pairs { try changed.set(pair.name, to: pair.value) }
         guard queue(changed.defaultQueue) != nil else {
             throw .notFound(field: "default-queue", id: changed.defaultQueue.rawValue)
         }

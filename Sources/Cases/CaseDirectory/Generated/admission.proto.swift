@@ -108,12 +108,6 @@ package struct AdmissionRecord: Hashable, Sendable, ProtoMessage {
         self.members = try reader.repeated(3)
         self.isFounder = try reader.plain(4)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.members { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
 }
 
 /// The answer to a request for admission.
@@ -170,11 +164,5 @@ package struct AdmissionResponse: Hashable, Sendable, ProtoMessage {
         guard left.secretKeys == right.secretKeys else { return false }
         guard left.adminToken == right.adminToken else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if let item = self.record { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 }

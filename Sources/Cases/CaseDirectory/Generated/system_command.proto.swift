@@ -57,13 +57,6 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage, CustomRef
             guard left.command == right.command else { return false }
             return true
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.condition { needed = max(needed, item.versionNeeded) }
-            needed = max(needed, self.command.versionNeeded)
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -116,7 +109,6 @@ package struct StampedSystemCommand: Hashable, Sendable, ProtoMessage, CustomRef
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A command of the system group's log.
@@ -818,150 +810,6 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         default: return true
         }
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .initialize(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .addMember(let value2):
-            needed = max(needed, value2.versionNeeded)
-        case .updateMember(let value3):
-            needed = max(needed, value3.versionNeeded)
-        case .removeMember(_):
-            break
-        case .replaceMember(_, let value2):
-            needed = max(needed, value2.versionNeeded)
-        case .placeShards(_, _):
-            break
-        case .reportShard(_, _, _, _):
-            break
-        case .setSettings(_):
-            break
-        case .putTeam(_):
-            break
-        case .removeTeam(_):
-            break
-        case .putQueue(let value11):
-            needed = max(needed, value11.versionNeeded)
-        case .removeQueue(_):
-            break
-        case .putReply(let value13):
-            needed = max(needed, value13.versionNeeded)
-        case .putPrincipal(let value14):
-            needed = max(needed, value14.versionNeeded)
-        case .removePrincipal(_):
-            break
-        case .setPresence(_, _):
-            break
-        case .issueToken(let value17):
-            needed = max(needed, value17.versionNeeded)
-        case .revokeToken(_):
-            break
-        case .beginSession(let value19):
-            needed = max(needed, value19.versionNeeded)
-        case .endSession(_, _):
-            break
-        case .beginEpoch(_):
-            break
-        case .beginIncarnation(_):
-            break
-        case .planNight(_, _, _):
-            break
-        case .nightShardDone(_, _, _):
-            break
-        case .nightFinished(_, _):
-            break
-        case .noticeShardDone(_, _, _, _):
-            break
-        case .raiseClusterVersion(_):
-            break
-        case .reportVersion(_, _):
-            break
-        case .putMailbox(let value1, _):
-            needed = 3
-            needed = max(needed, value1.versionNeeded)
-        case .removeMailbox(_):
-            needed = 3
-        case .updateMailbox(let value1, let value2):
-            needed = 3
-            needed = max(needed, value1.versionNeeded)
-            needed = max(needed, value2.versionNeeded)
-        case .putProvider(_):
-            needed = 3
-        case .drainMember(_, _):
-            needed = 4
-        case .putBackup(let value34):
-            needed = 4
-            needed = max(needed, value34.versionNeeded)
-        case .stopBackup:
-            needed = 4
-        case .reportBackup(_):
-            needed = 4
-        case .requestDrill:
-            needed = 4
-        case .reportDrill(let value38):
-            needed = 4
-            needed = max(needed, value38.versionNeeded)
-        case .restore(_, _, let value3, _):
-            needed = 4
-            for item in value3 { needed = max(needed, item.versionNeeded) }
-        case .openCluster(_):
-            needed = 4
-        case .reportProblems(_, _):
-            needed = 5
-        case .decommissionMember(_):
-            needed = 5
-        case .readmitMember(_):
-            needed = 5
-        case .setUp(let value50):
-            needed = 5
-            needed = max(needed, value50.versionNeeded)
-        case .renewSession(_):
-            needed = 5
-        case .putWidget(_):
-            needed = 5
-        case .removeWidget(_):
-            needed = 5
-        case .putWebhook(_):
-            needed = 5
-        case .removeWebhook(_):
-            needed = 5
-        case .advanceWebhook(_, _):
-            needed = 5
-        case .skipEvent(_, _):
-            needed = 5
-        case .putTrigger(_):
-            needed = 5
-        case .removeTrigger(_):
-            needed = 5
-        case .blockSender(_):
-            needed = 5
-        case .unblockSender(_):
-            needed = 5
-        case .putField(_):
-            needed = 5
-        case .removeField(_):
-            needed = 5
-        case .putView(_, _):
-            needed = 5
-        case .removeView(_):
-            needed = 5
-        case .putArticle(_):
-            needed = 5
-        case .removeArticle(_):
-            needed = 5
-        case .addQuestion(_, _):
-            needed = 5
-        case .setEmailNotifications(_, _, _):
-            needed = 5
-        case .beginNotification(_):
-            needed = 5
-        case .markNotified(_, _):
-            needed = 5
-        }
-        return needed
-    }
 }
 
 /// A precondition for a change of the directory; the change is refused if it does not hold.
@@ -1020,21 +868,6 @@ package enum SystemCondition: Hashable, Sendable, ProtoMessage {
         default: throw reader.unexpected
         }
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .isNew:
-            break
-        case .directoryVersion(_):
-            break
-        case .wasRemoved:
-            break
-        case .settings(_):
-            needed = 5
-        }
-        return needed
-    }
 }
 
 /// The bootstrap parameters of a cluster. This is the first command in the system group's log.
@@ -1091,13 +924,6 @@ package struct ClusterFounding: Hashable, Sendable, ProtoMessage {
         self.admin = try reader.plain(6)
         self.adminToken = try reader.plain(7)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.members { needed = max(needed, item.versionNeeded) }
-        needed = max(needed, self.adminToken.versionNeeded)
-        return needed
-    }
 }
 
 /// The first account of a cluster, from the setup link.
@@ -1141,13 +967,6 @@ package struct FirstAccount: Hashable, Sendable, ProtoMessage, CustomReflectable
             guard left.queueTitle.hasSameBytes(as: right.queueTitle) else { return false }
             return true
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.account.versionNeeded)
-            needed = max(needed, self.token.versionNeeded)
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -1185,7 +1004,6 @@ package struct FirstAccount: Hashable, Sendable, ProtoMessage, CustomReflectable
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The target placement of one shard's voters.
@@ -1275,11 +1093,5 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
         guard left.begunWith.hasSameBytes(as: right.begunWith) else { return false }
         guard left.name.hasSameBytes(as: right.name) else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.name.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }

@@ -200,73 +200,6 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         default: throw reader.unexpected
         }
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .meta(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .cluster(_):
-            break
-        case .member(let value3):
-            needed = max(needed, value3.versionNeeded)
-        case .shard(_):
-            break
-        case .settings(_):
-            break
-        case .team(_):
-            break
-        case .queue(let value7):
-            needed = max(needed, value7.versionNeeded)
-        case .principal(let value8):
-            needed = max(needed, value8.versionNeeded)
-        case .presence(_):
-            break
-        case .token(let value10):
-            needed = max(needed, value10.versionNeeded)
-        case .notice(_):
-            break
-        case .night(let value12):
-            needed = max(needed, value12.versionNeeded)
-        case .result(let value13):
-            needed = max(needed, value13.versionNeeded)
-        case .formerName(_):
-            break
-        case .reply(let value15):
-            needed = max(needed, value15.versionNeeded)
-        case .change(let value16):
-            needed = max(needed, value16.versionNeeded)
-        case .mailbox(let value17):
-            needed = 3
-            needed = max(needed, value17.versionNeeded)
-        case .provider(_):
-            needed = 3
-        case .backup(let value19):
-            needed = 4
-            needed = max(needed, value19.versionNeeded)
-        case .restoration(_):
-            needed = 4
-        case .widget(_):
-            needed = 5
-        case .blockedSender(_):
-            needed = 5
-        case .field(_):
-            needed = 5
-        case .webhook(_):
-            needed = 5
-        case .view(_):
-            needed = 5
-        case .trigger(_):
-            needed = 5
-        case .article(_):
-            needed = 5
-        case .articleVersion(_):
-            needed = 5
-        case .notificationMark(_):
-            needed = 5
-        }
-        return needed
-    }
 }
 
 /// Counters that advance with the log. Every command writes this single row.
@@ -322,12 +255,6 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         self.changes = try reader.plain(5)
         self.lastChange = try reader.plain(6)
         self.articlesVersion = try reader.plain(160)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.articlesVersion.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -434,12 +361,6 @@ package struct Member: Hashable, Sendable, ProtoMessage {
         guard left.publicKey == right.publicKey else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.publicKey.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 package struct MemberRecord: Hashable, Sendable, ProtoMessage {
@@ -495,15 +416,6 @@ package struct MemberRecord: Hashable, Sendable, ProtoMessage {
         self.isDrained = try reader.plain(5)
         self.problems = try reader.repeated(6)
         self.isDecommissioned = try reader.plain(7)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.member.versionNeeded)
-        if !self.isDrained.isProtoDefault { needed = max(needed, 4) }
-        if !self.problems.isEmpty { needed = max(needed, 5) }
-        if !self.isDecommissioned.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -591,7 +503,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var team: TeamID
         internal var recipients: [String]
         internal var requiredSkills: [String]
-        internal var commentPends: Bool
         internal var aiSendsUnseen: Bool
         internal var isAIFirst: Bool
         internal var offerTime: TimeSpan
@@ -608,7 +519,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             team: TeamID,
             recipients: [String] = [],
             requiredSkills: [String] = [],
-            commentPends: Bool = false,
             aiSendsUnseen: Bool = false,
             isAIFirst: Bool = false,
             offerTime: TimeSpan = SystemLimits.offerTimeDefault,
@@ -624,7 +534,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.team = team
             self.recipients = recipients
             self.requiredSkills = requiredSkills
-            self.commentPends = commentPends
             self.aiSendsUnseen = aiSendsUnseen
             self.isAIFirst = isAIFirst
             self.offerTime = offerTime
@@ -646,7 +555,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(9, self.offerTime)
             writer.plain(8, self.isAIFirst)
             writer.plain(7, self.aiSendsUnseen)
-            writer.plain(6, self.commentPends)
             writer.repeated(5, self.requiredSkills)
             writer.repeated(4, self.recipients)
             writer.plain(3, self.team)
@@ -660,7 +568,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.team = try reader.plain(3)
             self.recipients = try reader.repeated(4)
             self.requiredSkills = try reader.repeated(5)
-            self.commentPends = try reader.plain(6)
             self.aiSendsUnseen = try reader.plain(7)
             self.isAIFirst = try reader.plain(8)
             self.offerTime = try reader.plain(9)
@@ -678,7 +585,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.team == right.team else { return false }
             guard left.recipients.hasSameBytes(as: right.recipients) else { return false }
             guard left.requiredSkills.hasSameBytes(as: right.requiredSkills) else { return false }
-            guard left.commentPends == right.commentPends else { return false }
             guard left.aiSendsUnseen == right.aiSendsUnseen else { return false }
             guard left.isAIFirst == right.isAIFirst else { return false }
             guard left.offerTime == right.offerTime else { return false }
@@ -689,13 +595,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.helpers == right.helpers else { return false }
             guard left.hasAssistant == right.hasAssistant else { return false }
             return true
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.service.versionNeeded)
-            if !self.hasAssistant.isProtoDefault { needed = max(needed, 5) }
-            return needed
         }
     }
 
@@ -725,12 +624,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var requiredSkills: [String] {
         get { box.value.requiredSkills }
         _modify { Box.makeUnique(&box); yield &box.value.requiredSkills }
-    }
-    /// If true, an open case becomes pending when its owner writes a public comment. From cluster
-    /// version 5 on, `QueueService.keepsOpen` decides instead.
-    package var commentPends: Bool {
-        get { box.value.commentPends }
-        _modify { Box.makeUnique(&box); yield &box.value.commentPends }
     }
     /// If true, AI agents take new cases and reply to customers without human review.
     package var aiSendsUnseen: Bool {
@@ -787,7 +680,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
         team: TeamID,
         recipients: [String] = [],
         requiredSkills: [String] = [],
-        commentPends: Bool = false,
         aiSendsUnseen: Bool = false,
         isAIFirst: Bool = false,
         offerTime: TimeSpan = SystemLimits.offerTimeDefault,
@@ -798,7 +690,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
         helpers: [PrincipalID] = [],
         hasAssistant: Bool = false
     ) {
-        box = Box(Fields(id: id, title: title, team: team, recipients: recipients, requiredSkills: requiredSkills, commentPends: commentPends, aiSendsUnseen: aiSendsUnseen, isAIFirst: isAIFirst, offerTime: offerTime, acknowledges: acknowledges, signature: signature, service: service, absentTime: absentTime, helpers: helpers, hasAssistant: hasAssistant))
+        box = Box(Fields(id: id, title: title, team: team, recipients: recipients, requiredSkills: requiredSkills, aiSendsUnseen: aiSendsUnseen, isAIFirst: isAIFirst, offerTime: offerTime, acknowledges: acknowledges, signature: signature, service: service, absentTime: absentTime, helpers: helpers, hasAssistant: hasAssistant))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -806,7 +698,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A text that staff send often.
@@ -845,12 +736,6 @@ package struct CannedReply: Hashable, Sendable, ProtoMessage {
         guard left.text.hasSameBytes(as: right.text) else { return false }
         guard left.steps == right.steps else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if self.steps != nil { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -1195,16 +1080,6 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         guard left.language.hasSameBytes(as: right.language) else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.hasAdminPermission.isProtoDefault { needed = max(needed, 5) }
-        if !self.email.isProtoDefault { needed = max(needed, 5) }
-        if !self.phones.isEmpty { needed = max(needed, 5) }
-        if !self.hasEmailNotifications.isProtoDefault { needed = max(needed, 5) }
-        if !self.language.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// An agent's availability, stored when it is set explicitly.
@@ -1329,12 +1204,6 @@ package struct AccessToken: Hashable, Sendable, ProtoMessage {
         guard left.name.hasSameBytes(as: right.name) else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.name.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// A notice to all shards that a case owner was removed from the directory (`gone`) or added again
@@ -1451,12 +1320,6 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
         self.finishedAt = try reader.optional(6)
         self.eraseAfterYears = try reader.plain(7)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.eraseAfterYears.isProtoDefault { needed = max(needed, 4) }
-        return needed
-    }
 }
 
 /// An audit record of a change to the directory or the settings. The records form a hash chain.
@@ -1508,23 +1371,6 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .view: "view"
             case .trigger: "trigger"
             case .article: "article"
-            }
-        }
-
-        package var versionNeeded: ClusterVersion {
-            switch self {
-            case .mailbox: 3
-            case .provider: 3
-            case .backup: 4
-            case .restoration: 4
-            case .widget: 5
-            case .blockedSender: 5
-            case .field: 5
-            case .webhook: 5
-            case .view: 5
-            case .trigger: 5
-            case .article: 5
-            default: .first
             }
         }
     }
@@ -1617,12 +1463,6 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         guard left.previous == right.previous else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.subject.versionNeeded)
-        return needed
-    }
 }
 
 /// A sender whose new cases begin in the trash. See `v1.BlockedSender`.
@@ -1701,12 +1541,6 @@ package struct RememberedResult: Hashable, Sendable, ProtoMessage {
         self.at = try reader.plain(3)
         self.result = try reader.plain(4)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.result.versionNeeded)
-        return needed
-    }
 }
 
 /// The result of a system command. If the command has an idempotency key, the result is stored for
@@ -1742,17 +1576,6 @@ package enum SystemResult: Hashable, Sendable, ProtoMessage {
             self = .refused(try reader.take())
         default: throw reader.unexpected
         }
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .accepted(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .refused(let value2):
-            needed = max(needed, value2.versionNeeded)
-        }
-        return needed
     }
 }
 
@@ -1799,12 +1622,6 @@ package struct SystemReceipt: Hashable, Sendable, ProtoMessage {
         guard left.subject.hasSameBytes(as: right.subject) else { return false }
         guard left.articleVersion == right.articleVersion else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.articleVersion.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -2085,51 +1902,6 @@ package enum SystemRefusal: Hashable, Sendable, ProtoMessage {
         default: return true
         }
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .notInitialized:
-            break
-        case .alreadyInitialized:
-            break
-        case .forbidden(_):
-            break
-        case .notFound(_, _):
-            break
-        case .directoryChanged(_):
-            break
-        case .exists(_, _):
-            break
-        case .invalid(_, _):
-            break
-        case .tooLong(_, _):
-            break
-        case .tooMany(_, _):
-            break
-        case .inUse(_, _, _):
-            break
-        case .lastAdmin:
-            break
-        case .versionUnknown(_, _):
-            break
-        case .keyReused:
-            break
-        case .staleEpoch(_):
-            break
-        case .notDue(_):
-            break
-        case .wrongNight(_):
-            break
-        case .nightRunning(_):
-            break
-        case .nightIncomplete(_):
-            break
-        case .articleChanged(_):
-            needed = 5
-        }
-        return needed
-    }
 }
 
 /// All settings by name. Default values are stored too, so that a new default in a later release
@@ -2296,23 +2068,6 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
             guard left.sentFolderProblem.hasSameBytes(as: right.sentFolderProblem) else { return false }
             return true
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if !self.emptiedAt.isProtoDefault { needed = max(needed, 4) }
-            if !self.needsRereading.isProtoDefault { needed = max(needed, 4) }
-            if !self.smtpUser.isProtoDefault { needed = max(needed, 5) }
-            if !self.smtpSecret.isProtoDefault { needed = max(needed, 5) }
-            if !self.usesRelay.isProtoDefault { needed = max(needed, 5) }
-            if !self.signedInAt.isProtoDefault { needed = max(needed, 5) }
-            if self.backlog != nil { needed = max(needed, 5) }
-            if !self.begun.isEmpty { needed = max(needed, 5) }
-            if !self.gaveUpAt.isProtoDefault { needed = max(needed, 5) }
-            if !self.readingProblem.isProtoDefault { needed = max(needed, 5) }
-            if !self.sendingProblem.isProtoDefault { needed = max(needed, 5) }
-            if !self.sentFolderProblem.isProtoDefault { needed = max(needed, 5) }
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -2444,7 +2199,6 @@ package struct MailboxRecord: Hashable, Sendable, ProtoMessage, CustomReflectabl
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The emails that were in an inbox when it was connected.
@@ -2659,12 +2413,6 @@ package struct BackupPlan: Hashable, Sendable, ProtoMessage {
         self.trustedFrom = try reader.plain(7)
         self.sessionToken = try reader.plain(8)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.sessionToken.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// The configuration and health of the cluster's backup. The backup's progress changes every few
@@ -2705,13 +2453,6 @@ package struct BackupRecord: Hashable, Sendable, ProtoMessage, CustomReflectable
             self.drillRequestedAt = try reader.plain(3)
             self.drill = try reader.plain(4)
             self.verifiedAt = try reader.plain(5)
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.plan.versionNeeded)
-            needed = max(needed, self.drill.versionNeeded)
-            return needed
         }
     }
 
@@ -2755,7 +2496,6 @@ package struct BackupRecord: Hashable, Sendable, ProtoMessage, CustomReflectable
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// Records that the cluster was made from a backup, or from one disk of a former cluster.

@@ -14,7 +14,7 @@ extension Trigger: DirectoryItem {
     package var record: SystemRecord { .trigger(self) }
 
     package static let countMax = 200
-    /// The one trigger that a cluster has when it reaches version 5. SpamAssassin sets this header, and
+    /// The one trigger that a new cluster has. SpamAssassin sets this header, and
     /// other filters imitate it.
     static let spamFilter = Trigger(
         name: "Spam filter",

@@ -46,7 +46,6 @@ extension WorkQueue: DirectoryItem {
         )
         let (rule, bytesMax) = (service.noReply, SystemLimits.silenceWordsBytesMax)
         try Validation.size(rule.reminder.utf8, max: bytesMax, field: "queue.reminder")
-        try Validation.size(rule.farewell.utf8, max: bytesMax, field: "queue.silence_message")
         try check(rule.remindsAfter ?? rule.endsAfter, field: "queue.remind_after")
         try check(rule.endsAfter, field: "queue.silence_after")
         try Validation.count(helpers.count, max: SystemLimits.helpersMax, field: "queue.helpers")

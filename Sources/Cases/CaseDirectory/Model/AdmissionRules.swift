@@ -17,7 +17,9 @@ package enum JoinStep: Equatable, Sendable {
         let members = answers.filter { !$0.cluster.isEmpty }
         let named = own.peers.compactMap { peer in ([own] + answers).first { $0.address == peer } }
         let silent = own.peers.filter { peer in !named.contains { $0.address == peer } }
-        if let other = members.first(where: { $0.cluster != members[0].cluster }) {
+        if let refusal = answers.lazy.compactMap(\.formatRefusal).first {
+            self = .wait(refusal)
+        } else if let other = members.first(where: { $0.cluster != members[0].cluster }) {
             self = .wait(
                 "\(members[0].address) and \(other.address) belong to different clusters: stop the wrong one, and move its data aside"
             )
@@ -59,7 +61,9 @@ package enum AdmissionDecision: Equatable, Sendable {
         _ state: SystemState?,
         isAlive: (NodeID) -> Bool
     ) {
-        if let decision = state?.decide(on: candidate, isAlive) {
+        if let refusal = candidate.formatRefusal {
+            self = .wait(refusal)
+        } else if let decision = state?.decide(on: candidate, isAlive) {
             self = decision
         } else if var own, own.isFounder, let founder = own.members.first(where: candidate.matches)
         {
@@ -79,9 +83,6 @@ extension SystemState {
         _ isAlive: (NodeID) -> Bool
     ) -> AdmissionDecision? {
         guard let cluster else { return nil }
-        guard cluster.version >= 5 else {
-            return .wait("the cluster admits nodes from version 5 on: run casectl cluster upgrade")
-        }
         guard !isDecommissioned(candidate.address) else {
             return .wait(
                 "this name was decommissioned. To let it back in, run: casectl node readmit \(candidate.address)"
@@ -122,6 +123,11 @@ extension SystemState {
 }
 
 extension Introduction {
+    /// Nil unless the node's program is too old to share a cluster with this one.
+    fileprivate var formatRefusal: String? {
+        versionKnown < .first ? "\(address) runs a casenode with an older data format" : nil
+    }
+
     /// This node as a member that has not started yet.
     fileprivate func member(_ id: NodeID) -> Member {
         Member(

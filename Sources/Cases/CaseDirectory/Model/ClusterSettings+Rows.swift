@@ -82,7 +82,6 @@ extension ClusterSettings {
             "addresses or networks, as 10.0.0.0/8, with spaces between them, or nothing",
             "",
             "The load balancers that name a visitor's address, in X-Forwarded-For or with the PROXY protocol.",
-            since: 5,
             { $0.trustedProxies.joined(separator: " ") },
             { assign(words($1) { AddressRange($0) != nil }, to: &$0.trustedProxies) }
         ),
@@ -91,7 +90,6 @@ extension ClusterSettings {
             "a number from 1 to 1000000",
             "10",
             "New cases by chat or web form that one network address may begin on a node in 10 minutes.",
-            since: 5,
             { String($0.visitorCases) },
             { assign(rate($1), to: &$0.visitorCases) }
         ),
@@ -100,7 +98,6 @@ extension ClusterSettings {
             "a number from 1 to 1000000",
             "300",
             "New cases that one widget takes on a node in an hour; signed-in visitors don't count.",
-            since: 5,
             { String($0.widgetCases) },
             { assign(rate($1), to: &$0.widgetCases) }
         ),
@@ -109,7 +106,6 @@ extension ClusterSettings {
             "a number from 1 to 1000000",
             "30",
             "Messages that a visitor may send in one chat on a node in a minute.",
-            since: 5,
             { String($0.visitorLines) },
             { assign(rate($1), to: &$0.visitorLines) }
         ),
@@ -118,7 +114,6 @@ extension ClusterSettings {
             "a number from 100 to 65536",
             "4096",
             "The size of a visitor's message in a chat, in bytes, at most.",
-            since: 5,
             { String($0.visitorLineBytes) },
             {
                 assign(
@@ -129,7 +124,7 @@ extension ClusterSettings {
         ),
         row(
             "mail-relay",
-            "a directory's absolute path, \(relayURLForm)",
+            "a directory's absolute path, smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing",
             "",
             "The mail server that sends email to customers (see casenode --mail-secret-file), or a directory that gets it as .eml files; empty: none is sent.",
             { $0.mailRelay },
@@ -156,7 +151,6 @@ extension ClusterSettings {
             "one line of at most 256 bytes, or nothing",
             "",
             "The sender of a person's reply; may hold {agent}, {company} and {queue}. Empty: as in Eva at Tallvik Fibre.",
-            since: 5,
             { $0.senderName },
             { assign(line($1), to: &$0.senderName) }
         ),
@@ -165,7 +159,6 @@ extension ClusterSettings {
             "a text of at most \(SystemLimits.signatureBytesMax) bytes, or nothing",
             "",
             "The signature below replies by email, unless the queue has its own; may hold {agent}, {company} and {queue}.",
-            since: 5,
             { $0.signature },
             {
                 assign(
@@ -179,7 +172,6 @@ extension ClusterSettings {
             "a language's code, as sv",
             "en",
             "The language of emails to customers whose own language is not known.",
-            since: 5,
             { $0.language },
             { assign(languageCode($1), to: &$0.language) }
         ),
@@ -188,7 +180,6 @@ extension ClusterSettings {
             "on or off",
             "on",
             "A solution's email asks whether it solved the problem, and the customer's page asks for a satisfaction rating.",
-            since: 5,
             { $0.asksSatisfaction ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.asksSatisfaction) }
         ),
@@ -197,7 +188,6 @@ extension ClusterSettings {
             "on or off",
             "on",
             "Payment card numbers in new messages are masked to their last four digits before they are stored. Attachments are not masked.",
-            since: 5,
             { $0.masksCardNumbers ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.masksCardNumbers) }
         ),
@@ -206,7 +196,6 @@ extension ClusterSettings {
             "on or off",
             "off",
             "Webhooks may reach private networks and the nodes' own machines. Link-local addresses stay refused.",
-            since: 5,
             { $0.allowsPrivateWebhooks ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.allowsPrivateWebhooks) }
         ),
@@ -215,7 +204,6 @@ extension ClusterSettings {
             "a link with {email}, {phone}, {name} or {company} after its host, as https://crm.example.com/find?q={email}, or nothing",
             "",
             "The link \"Open in CRM\" on a customer's profile.",
-            since: 5,
             { $0.crmLink },
             { assign($1.isEmpty || CRMLink($1) != nil ? $1 : nil, to: &$0.crmLink) }
         ),
@@ -224,7 +212,6 @@ extension ClusterSettings {
             "on or off",
             "on",
             "The desk offers admins the setup checklist until all its steps are done.",
-            since: 5,
             { $0.showsChecklist ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.showsChecklist) }
         ),
@@ -233,7 +220,6 @@ extension ClusterSettings {
             "a duration from 1s to 1h",
             "2m",
             "How long after the last reply in a chat the replies that the visitor has not seen leave as one email.",
-            since: 5,
             { $0.chatEmailDelay.description },
             { assign(span($1, in: chatDelayBounds), to: &$0.chatEmailDelay) }
         ),
@@ -242,7 +228,6 @@ extension ClusterSettings {
             "a duration from 1s to 1m",
             "3s",
             "How long a chat's visitor waits for the built-in AI agent before the chat goes to people.",
-            since: 5,
             { $0.aiChatWait.description },
             { assign(span($1, in: aiWaitBounds), to: &$0.aiChatWait) }
         ),
@@ -251,7 +236,6 @@ extension ClusterSettings {
             Threshold.form,
             "0.20",
             "The AI agent answers by itself if the best article's score leads the second by this much.",
-            since: 5,
             { $0.piecesThreshold.description },
             { assign(Threshold($1), to: &$0.piecesThreshold) }
         ),
@@ -260,7 +244,6 @@ extension ClusterSettings {
             Threshold.form,
             "0.20",
             "As ai-threshold, for the scores that are mixed with those of the model at embedding-url.",
-            since: 5,
             { $0.mixedThreshold.description },
             { assign(Threshold($1), to: &$0.mixedThreshold) }
         ),
@@ -269,7 +252,6 @@ extension ClusterSettings {
             ModelEndpoint.urlForm,
             "",
             "A server with OpenAI's embeddings API, for better suggestions. It gets articles and customers' questions. A change removes embedding-key.",
-            since: 5,
             { $0.embeddings.url },
             { $0.embeddings.setURL($1) }
         ),
@@ -278,7 +260,6 @@ extension ClusterSettings {
             "one line of at most 256 bytes, or nothing",
             "",
             "The model's name at embedding-url. A server with one model needs none.",
-            since: 5,
             { $0.embeddings.model },
             { assign(line($1), to: &$0.embeddings.model) }
         ),
@@ -287,7 +268,6 @@ extension ClusterSettings {
             ModelEndpoint.keyForm(after: "embedding-url"),
             "",
             "The API key for embedding-url. It is stored encrypted, and never shown.",
-            since: 5,
             { $0.embeddings.sealedKeyText },
             { $0.embeddings.setSealedKey($1) }
         ),
@@ -296,7 +276,6 @@ extension ClusterSettings {
             ModelEndpoint.urlForm,
             "",
             "A server with OpenAI's chat API, for drafts and summaries. It gets a case's messages when an agent asks. A change removes model-key.",
-            since: 5,
             { $0.languageModel.url },
             { $0.languageModel.setURL($1) }
         ),
@@ -305,7 +284,6 @@ extension ClusterSettings {
             "one line of at most 256 bytes, or nothing",
             "",
             "The model's name at model-url. A server with one model needs none.",
-            since: 5,
             { $0.languageModel.model },
             { assign(line($1), to: &$0.languageModel.model) }
         ),
@@ -314,7 +292,6 @@ extension ClusterSettings {
             ModelEndpoint.keyForm(after: "model-url"),
             "",
             "The API key for model-url. It is stored encrypted, and never shown.",
-            since: 5,
             { $0.languageModel.sealedKeyText },
             { $0.languageModel.setSealedKey($1) }
         ),
@@ -379,7 +356,6 @@ extension ClusterSettings {
             "whole years from 1y to 100y, or never",
             "never",
             "Erases cases for good this long after they were closed. A new or shorter period first waits for \(SystemState.erasureDelayNights) nightly runs.",
-            since: 4,
             { $0.eraseAfterYears == 0 ? "never" : "\($0.eraseAfterYears)y" },
             { assign(years($1), to: &$0.eraseAfterYears) }
         ),
@@ -390,7 +366,6 @@ extension ClusterSettings {
         _ form: String,
         _ defaultValue: String,
         _ purpose: String,
-        since: ClusterVersion = .first,
         _ read: @escaping @Sendable (ClusterSettings) -> String,
         _ write: @escaping @Sendable (inout ClusterSettings, String) -> Bool
     ) -> Row {
@@ -401,7 +376,6 @@ extension ClusterSettings {
                 defaultValue: defaultValue,
                 purpose: purpose
             ),
-            since: since,
             read: read,
             write: write
         )

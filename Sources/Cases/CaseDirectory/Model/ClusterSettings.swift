@@ -128,8 +128,6 @@ package struct ClusterSettings: Hashable, Sendable {
 
     struct Row: Sendable {
         let description: Description
-        /// The first cluster version whose programs know the setting.
-        let since: ClusterVersion
         let read: @Sendable (ClusterSettings) -> String
         /// Parses and stores a value. Returns false if the value is invalid.
         let write: @Sendable (inout ClusterSettings, String) -> Bool
@@ -141,9 +139,6 @@ package struct ClusterSettings: Hashable, Sendable {
         }
     }
 
-    /// The values that `mail-relay` takes below cluster version 5.
-    static let relayURLForm =
-        "smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing"
     package static let reopenBounds = TimeSpan.seconds(1)...TimeSpan.days(365)
     package static let chatDelayBounds = TimeSpan.seconds(1)...TimeSpan.seconds(3_600)
     package static let aiWaitBounds = TimeSpan.seconds(1)...CaseLimits.assistantTimeMax
@@ -153,11 +148,6 @@ package struct ClusterSettings: Hashable, Sendable {
 
     /// The descriptions of all settings, in the order of `rows`.
     package static var descriptions: [Description] { rows.map(\.description) }
-
-    /// The first cluster version in which a setting can be set. `.first` for an unknown name.
-    package static func version(of name: String) -> ClusterVersion {
-        rows.first { TextKey($0.description.name) == TextKey(name) }?.since ?? .first
-    }
 
     /// Changes one setting. An empty value restores the default.
     /// - Throws: `.notFound` for an unknown name, or `.invalid` with the setting's name and
@@ -188,11 +178,7 @@ package struct ClusterSettings: Hashable, Sendable {
 
 extension ClusterSettings: ProtoWrapper {
     package var rawValue: SettingValues {
-        // Omit a later version's setting unless it is set. Older nodes would reject it as unknown.
-        let stored = Self.rows.filter {
-            $0.since == .first || $0.read(self) != $0.description.defaultValue
-        }
-        return SettingValues(values: stored.map { NamedValue($0.description.name, $0.read(self)) })
+        SettingValues(values: Self.rows.map { NamedValue($0.description.name, $0.read(self)) })
     }
 
     /// Returns nil if a setting is unknown to this program or has an invalid value.

@@ -5,9 +5,9 @@ import Primitives
 extension SystemState {
     /// The steps of the setup checklist that are done. Scans all principals.
     ///
-    /// Nil if an admin has dismissed the checklist, and below cluster version 5, where none could.
+    /// Nil if an admin has dismissed the checklist.
     package var setupProgress: SetupProgress? {
-        guard settings.showsChecklist, clusterVersion >= 5 else { return nil }
+        guard settings.showsChecklist else { return nil }
         let queues = self.queues
         return .with { done in
             done.mailbox = mailFacts != nil

@@ -47,9 +47,6 @@ package struct SystemState: Sendable, Equatable {
 
     // The following indexes are derived from the tables. Only `store` and `erase` update them.
     private var queueByRecipient = Table<TextKey, QueueID>()
-    /// The queues in which a case automatically becomes pending when its owner replies to the
-    /// customer, sorted. Below cluster version 5, the list is attached to every reply.
-    package private(set) var queuesWhereCommentPends: [QueueID] = []
     private var principalByContact = Table<TextKey, PrincipalID>()
     /// Maps a staff member's email address to their id.
     private(set) var staffByEmail = Table<TextKey, PrincipalID>()
@@ -177,22 +174,12 @@ package struct SystemState: Sendable, Equatable {
             queueByRecipient[TextKey(recipient)] = nil
         }
         queueTable[key] = queue
-        noteCommentPends(queue.id, queue.commentPends)
         for recipient in queue.recipients { queueByRecipient[TextKey(recipient)] = queue.id }
     }
 
     private mutating func eraseQueue(_ queue: WorkQueue) {
         for recipient in queue.recipients { queueByRecipient[TextKey(recipient)] = nil }
         queueTable[TextKey(queue.id.rawValue)] = nil
-        noteCommentPends(queue.id, false)
-    }
-
-    private mutating func noteCommentPends(_ id: QueueID, _ pends: Bool) {
-        queuesWhereCommentPends.removeAll { $0 == id }
-        guard pends else { return }
-        let key = TextKey(id.rawValue)
-        let later = queuesWhereCommentPends.firstIndex { key < TextKey($0.rawValue) }
-        queuesWhereCommentPends.insert(id, at: later ?? queuesWhereCommentPends.endIndex)
     }
 
     private mutating func storePrincipal(_ entry: DirectoryEntry) {

@@ -117,19 +117,4 @@ package struct ZoneRules: Hashable, Sendable {
         let seconds = floorDivide(time.rawValue, 1_000)
         return CivilDay(localSeconds: seconds + offset(at: seconds))
     }
-
-    /// Returns `count` + 1 consecutive local days, of which the last is the day after `time`. Each
-    /// has its start time and its date, such as `2026-12-19`. Dates that do not exist in this time
-    /// zone are skipped.
-    package func days(_ count: Int, through time: Timestamp) -> [(start: Timestamp, name: String)] {
-        var day = self.day(at: time).next
-        var found: [(start: Timestamp, name: String)] = []
-        while found.count <= count {
-            if let start = instant(of: day, minute: 0) {
-                found.append((start, day.date))
-            }
-            day = day.previous
-        }
-        return found.reversed()
-    }
 }

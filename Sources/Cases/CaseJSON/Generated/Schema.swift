@@ -162,10 +162,8 @@ message EraseCustomerRequest
 message CustomerErasure
 message ReportRequest
 message CaseReport
-message FiguresRequest
 message Figures
 message Durations
-message FiguresResponse
 message SearchRequest
 message SearchResponse
 message SearchHit
@@ -416,8 +414,6 @@ field Case 44 copies copies string repeated
 field Case 45 no_way noWay bool plain
 field Case 46 unread unread bool plain
 field Case 50 no_answer noAnswer bool plain
-field Case 51 silence_solves silenceSolves bool plain
-field Case 52 may_be_over mayBeOver bool plain
 field Case 53 message_is_optional messageIsOptional bool plain
 field Case 54 help_calls helpCalls HelpCall repeated
 field Case 55 senders senders Sender repeated
@@ -670,7 +666,7 @@ field Queue 1 name name string plain
 field Queue 2 team team string plain
 field Queue 3 display_name displayName string plain
 field Queue 4 addresses addresses string repeated
-field Queue 5 comment_pends commentPends bool plain
+field Queue 5 comment_pends commentPends bool optional
 field Queue 6 acknowledges acknowledges bool plain
 field Queue 7 signature signature string plain
 field Queue 8 skills skills string repeated
@@ -686,10 +682,7 @@ field Queue 20 ai_sends_unseen aiSendsUnseen bool plain
 field Queue 21 remind_after remindAfter string plain
 field Queue 22 reminder reminder string plain
 field Queue 23 silence_after silenceAfter string plain
-field Queue 24 silence_solves silenceSolves bool plain
-field Queue 25 silence_message silenceMessage string plain
 field Queue 26 helpers helpers string repeated
-field Queue 65 keeps_open keepsOpen bool plain
 field Queue 170 ai_agent aiAgent bool plain
 field Reply 1 name name string plain
 field Reply 2 text text string plain
@@ -953,6 +946,7 @@ field ReportRequest 7 team team string plain
 field ReportRequest 8 agent agent string plain
 field ReportRequest 9 channel channel Channel plain
 field ReportRequest 10 tag tag string plain
+field ReportRequest 11 series_by seriesBy FigurePart repeated
 field CaseReport 1 first_day firstDay string plain
 field CaseReport 2 last_day lastDay string plain
 field CaseReport 3 zone zone string plain
@@ -962,8 +956,6 @@ field CaseReport 6 series series Figures repeated
 field CaseReport 7 groups groups Figures repeated
 field CaseReport 8 busiest_hours busiestHours uint64 repeated
 field CaseReport 9 now now Figures plain
-field FiguresRequest 1 days days uint32 plain
-field FiguresRequest 2 by by FigurePart repeated
 field Figures 1 day day string plain
 field Figures 2 queue queue string plain
 field Figures 3 team team string plain
@@ -992,7 +984,6 @@ field Durations 1 count count uint64 plain
 field Durations 2 average_ms averageMs uint64 plain
 field Durations 3 median_ms medianMs uint64 plain
 field Durations 4 p90_ms p90Ms uint64 plain
-field FiguresResponse 1 rows rows Figures repeated
 field SearchRequest 1 query query string plain
 field SearchRequest 2 page_size pageSize uint32 plain
 field SearchRequest 3 page_token pageToken string plain
@@ -1002,7 +993,6 @@ field SearchResponse 3 searched_since searchedSince int64 plain
 field SearchResponse 4 incomplete incomplete bool plain
 field SearchResponse 5 indexed_since indexedSince int64 plain
 field SearchResponse 6 parts_limited partsLimited bool plain
-field SearchResponse 7 titles_only titlesOnly bool plain
 field SearchResponse 8 unknown_filters unknownFilters string repeated
 field SearchResponse 9 customers customers Customer repeated
 field SearchResponse 10 words words string plain
@@ -1072,7 +1062,6 @@ field ExecuteRequest 41 erase erase ReasonAction optional action
 field ExecuteRequest 42 withdraw withdraw EmptyAction optional action
 field ExecuteRequest 43 draft draft TextAction optional action
 field ExecuteRequest 44 thanks thanks EmptyAction optional action
-field ExecuteRequest 45 answer_without_taking answerWithoutTaking TextAction optional action
 field ExecuteRequest 46 mark_read markRead EmptyAction optional action
 field ExecuteRequest 47 helped helped EmptyAction optional action
 field ExecuteRequest 48 take_back takeBack EmptyAction optional action
@@ -1103,7 +1092,6 @@ field MergeAction 1 into into string plain
 field TakeAction 1 from from string plain
 field TextAction 1 text text string plain
 field QuestionAction 1 text text string plain
-field QuestionAction 2 keep_open keepOpen bool plain
 field ReasonAction 1 reason reason string plain
 field AgentAction 1 agent agent string plain
 field AgentAction 2 reason reason string plain
@@ -1142,7 +1130,6 @@ field ListRequest 9 page_token pageToken string plain
 field ListRequest 10 words words string plain
 field ListRequest 11 priorities priorities Priority repeated
 field ListRequest 12 changed_since changedSince int64 plain
-field ListRequest 13 may_be_over mayBeOver bool plain
 field ListRequest 14 unread unread bool plain
 field ListRequest 15 needs_help_from needsHelpFrom string plain
 field ListRequest 70 channel channel Channel plain
@@ -1241,7 +1228,6 @@ field DeskResponse 132 suggested_customer suggestedCustomer Customer optional
 field DeskResponse 150 fields fields CustomField repeated
 field DeskResponse 180 aids aids WritingAids optional
 field DeskResponse 210 views views CountedView repeated
-field DeskResponse 211 saves_views savesViews bool plain
 field WritingAids 1 has_articles hasArticles bool plain
 field WritingAids 2 has_language_model hasLanguageModel bool plain
 field QueueCount 1 queue queue string plain
@@ -1695,7 +1681,6 @@ method /casecluster.v1.Cases/List ListRequest ListResponse
 method /casecluster.v1.Cases/Search SearchRequest SearchResponse
 method /casecluster.v1.Cases/Count CountRequest CountResponse
 method /casecluster.v1.Cases/Desk DeskRequest DeskResponse
-method /casecluster.v1.Cases/Figures FiguresRequest FiguresResponse
 method /casecluster.v1.Cases/Report ReportRequest CaseReport
 method /casecluster.v1.Cases/History HistoryRequest HistoryResponse
 method /casecluster.v1.Cases/Look GetRequest LookersResponse

@@ -44,8 +44,6 @@ package struct RedactionPlan: Sendable {
     package private(set) var files: [SHA256Digest]
     /// The raw messages that the case no longer uses. An email's also holds its attachments.
     package var unusedRaws: [SHA256Digest] { raws.filter { !keptRaws.contains($0) } }
-    /// The attachments that stay in the message, if it had a raw message.
-    package let keptFiles: [Attachment]
 
     /// The case's title at the time, if it came from the message.
     private let title: String?
@@ -93,10 +91,9 @@ package struct RedactionPlan: Sendable {
             guard !file.isRedacted else { throw .alreadyDone(action: .redact) }
             (files, title) = ([file.sha256], nil)
             removedFiles = files
-            keptFiles = item.rawDigest == nil ? [] : attachments.filter { !$0.isRedacted }
             return
         }
-        (files, keptFiles) = (attachments.filter { !$0.isRedacted }.map(\.sha256), [])
+        files = attachments.filter { !$0.isRedacted }.map(\.sha256)
         removedFiles = files
         title = Self.title(from: item.event, text: text, in: row)
         redaction.clearsTitle = title?.hasSameBytes(as: record.title) == true
@@ -232,7 +229,7 @@ extension CaseEvent {
         let event = changingInteraction {
             $0?.html = ""
             $0?.attachments = []
-            if $0?.fullText != nil { $0?.fullText = "" }
+            $0?.fullText = ""
             $0?.info.removeAll { !Interaction.envelopeNames.contains($0.name) }
             guard $0?.isConversation == true else { return }
             let count = redactableText?.utf8.split(separator: 10).count ?? 0

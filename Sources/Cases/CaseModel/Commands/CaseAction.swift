@@ -18,8 +18,7 @@ extension CaseAction {
         switch self {
         case .comment(let message), .automaticReply(let message): [(.text, message.text)]
         case .note(let text), .release(let text): [(.note, text)]
-        case .draft(let text), .forward(_, let text, _), .answerWithoutTaking(let text),
-            .scheduleReply(let text, _, _):
+        case .draft(let text), .forward(_, let text, _), .scheduleReply(let text, _, _):
             [(.text, text)]
         case .decline(let reason), .rejectSolution(let reason), .reopen(let reason),
             .delete(let reason), .erase(let reason), .park(let reason, _),
@@ -27,7 +26,7 @@ extension CaseAction {
             .reassign(_, let reason), .assign(_, let reason):
             [(.reason, reason)]
         case .escalate(let reason, _, let summary): [(.reason, reason), (.summary, summary)]
-        case .requestInfo(let question, _): [(.question, question)]
+        case .requestInfo(let question): [(.question, question)]
         case .waitForExternal(let party, let reason): [(.party, party), (.reason, reason)]
         case .proposeSolution(let note, let message): [(.note, note), (.message, message)]
         case .close(let notes): [(.notes, notes)]

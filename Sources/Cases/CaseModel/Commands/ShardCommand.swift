@@ -39,17 +39,12 @@ extension QueueServices {
 
 extension ShardCommand {
     /// The version that the cluster must have reached for this command to be sent. The shard learns
-    /// of upgrades this way. Nil if the command implies no version.
-    package var clusterVersion: ClusterVersion? {
+    /// of upgrades this way: a node proposes nothing that needs more than the cluster's version.
+    package var clusterVersion: ClusterVersion {
         switch self {
-        case .onCase(let command, _): command.clusterVersion
+        case .onCase(let command, _): max(command.clusterVersion, versionNeeded)
         case .raiseVersion(let version): version
-        // Nodes propose these commands only after the cluster has reached `versionNeeded`.
-        // Receiving one therefore proves that the cluster has that version.
-        case .putChunk, .sweepBeforeMail, .erasePage, .sweepAfterRestore, .sweepReadMail, .markSeen,
-            .onProfile, .eraseProfile, .readMention:
-            versionNeeded
-        default: nil
+        default: versionNeeded
         }
     }
 }

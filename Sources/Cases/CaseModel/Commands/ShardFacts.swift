@@ -11,21 +11,17 @@ package struct ShardFacts: Hashable, Sendable {
     package var candidateIsGone: Bool
     /// The shard's copy of each queue's service levels and team.
     package var service: [QueueID: QueueService]
-    /// The cluster version whose rules apply.
-    package var version: ClusterVersion
     /// The effects of a `redact` command, which depend on the case's history.
     package var redaction: EntryRedaction?
 
     package init(
         ownerIsGone: Bool = false,
         candidateIsGone: Bool = false,
-        service: [QueueID: QueueService] = [:],
-        version: ClusterVersion = .newest
+        service: [QueueID: QueueService] = [:]
     ) {
         self.ownerIsGone = ownerIsGone
         self.candidateIsGone = candidateIsGone
         self.service = service
-        self.version = version
     }
 }
 
@@ -36,7 +32,7 @@ extension CaseRefusal {
     /// False for transient refusals.
     package var isRemembered: Bool {
         switch self {
-        case .queueClosed, .staleEpoch, .needsVersion, .overtaken: false
+        case .queueClosed, .staleEpoch, .overtaken: false
         default: true
         }
     }

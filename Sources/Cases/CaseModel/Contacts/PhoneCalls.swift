@@ -99,7 +99,6 @@ extension CaseRecord {
         all.put(call)
         calls = all
         if isTitleOurs { title = all.title }
-        if before == nil, !call.isOutbound, all.count > 1, answers == 0 { hasAskedTwice = true }
         if call.answeredAt != nil, before?.answeredAt == nil {
             (hasSpoken, isUnanswered, waitsSince) = (true, false, nil)
             firstResponseAt = firstResponseAt ?? at

@@ -52,10 +52,8 @@ extension CommandContext {
     }
 
     /// True for an untouched chat that another system has handed in, until that reports its end.
-    /// Below version 5, every untouched call or chat counted.
     private var isVisitorWaitingElsewhere: Bool {
         guard record.firstWorker == nil else { return false }
-        guard facts.version >= 5 else { return record.channel == .call || record.channel == .chat }
         return record.channel == .chat && !record.hasChatEnded && !record.channelInfo.saysEnded
     }
 }

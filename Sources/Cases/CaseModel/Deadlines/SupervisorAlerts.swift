@@ -28,13 +28,12 @@ extension CaseRecord {
 
     /// Removes supervisor alerts that no longer apply, because the overdue work is done or the case
     /// is no longer urgent.
-    mutating func dropAlerts(under rules: ClusterVersion) {
+    mutating func dropAlerts() {
         guard !alerts.isEmpty, status != .deleted else { return }
         // When an urgent case is resolved, mark its supervisor alert as ended instead of removing
         // it. The ended alert prevents a second alert if the customer reopens the case just to say
-        // thanks. Rejecting the solution still causes a new alert. Version 1 did not, and its logs
-        // must replay unchanged.
-        let remembers = rules >= 2 && status == .resolved && priority == .urgent
+        // thanks. Rejecting the solution still causes a new alert.
+        let remembers = status == .resolved && priority == .urgent
         if remembers { endAlerts(.urgent) }
         alerts.removeAll { [status, priority, answerClock, solutionClock] call in
             switch call.reason {

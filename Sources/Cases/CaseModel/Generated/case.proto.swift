@@ -87,9 +87,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var lastWordAt: Timestamp?
         internal var undelivered: UInt32
         internal var solutionAfter: UInt64
-        internal var answeredSolution: AnsweredSolution?
+        internal var isSolutionAnswered: Bool
         internal var isRejected: Bool
-        internal var closesNotBefore: Timestamp?
         internal var lastMessage: LastMessageRecord?
         internal var noReply: NoReplyWait?
         internal var isForged: Bool
@@ -98,7 +97,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var closedAt: Timestamp?
         internal var archivedAt: Timestamp?
         internal var reopenCount: UInt32
-        internal var hasAskedTwice: Bool
         internal var answers: UInt32
         internal var hasSpoken: Bool
         internal var firstWorker: PrincipalID?
@@ -174,9 +172,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             lastWordAt: Timestamp? = nil,
             undelivered: UInt32 = 0,
             solutionAfter: UInt64 = 0,
-            answeredSolution: AnsweredSolution? = nil,
+            isSolutionAnswered: Bool = false,
             isRejected: Bool = false,
-            closesNotBefore: Timestamp? = nil,
             lastMessage: LastMessageRecord? = nil,
             noReply: NoReplyWait? = nil,
             isForged: Bool = false,
@@ -185,7 +182,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             closedAt: Timestamp? = nil,
             archivedAt: Timestamp? = nil,
             reopenCount: UInt32 = 0,
-            hasAskedTwice: Bool = false,
             answers: UInt32 = 0,
             hasSpoken: Bool = false,
             firstWorker: PrincipalID? = nil,
@@ -260,9 +256,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.lastWordAt = lastWordAt
             self.undelivered = undelivered
             self.solutionAfter = solutionAfter
-            self.answeredSolution = answeredSolution
+            self.isSolutionAnswered = isSolutionAnswered
             self.isRejected = isRejected
-            self.closesNotBefore = closesNotBefore
             self.lastMessage = lastMessage
             self.noReply = noReply
             self.isForged = isForged
@@ -271,7 +266,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.closedAt = closedAt
             self.archivedAt = archivedAt
             self.reopenCount = reopenCount
-            self.hasAskedTwice = hasAskedTwice
             self.answers = answers
             self.hasSpoken = hasSpoken
             self.firstWorker = firstWorker
@@ -357,7 +351,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(47, self.firstWorker)
             writer.plain(46, self.hasSpoken)
             writer.plain(45, self.answers)
-            writer.plain(44, self.hasAskedTwice)
             writer.plain(43, self.reopenCount)
             writer.optional(42, self.archivedAt)
             writer.optional(41, self.closedAt)
@@ -366,9 +359,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(38, self.isForged)
             writer.optional(37, self.noReply)
             writer.optional(36, self.lastMessage)
-            writer.optional(35, self.closesNotBefore)
             writer.plain(34, self.isRejected)
-            writer.optional(33, self.answeredSolution)
+            writer.plain(33, self.isSolutionAnswered)
             writer.plain(32, self.solutionAfter)
             writer.plain(31, self.undelivered)
             writer.optional(30, self.lastWordAt)
@@ -436,9 +428,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.lastWordAt = try reader.optional(30)
             self.undelivered = try reader.plain(31)
             self.solutionAfter = try reader.plain(32)
-            self.answeredSolution = try reader.optional(33)
+            self.isSolutionAnswered = try reader.plain(33)
             self.isRejected = try reader.plain(34)
-            self.closesNotBefore = try reader.optional(35)
             self.lastMessage = try reader.optional(36)
             self.noReply = try reader.optional(37)
             self.isForged = try reader.plain(38)
@@ -447,7 +438,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.closedAt = try reader.optional(41)
             self.archivedAt = try reader.optional(42)
             self.reopenCount = try reader.plain(43)
-            self.hasAskedTwice = try reader.plain(44)
             self.answers = try reader.plain(45)
             self.hasSpoken = try reader.plain(46)
             self.firstWorker = try reader.optional(47)
@@ -524,9 +514,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.lastWordAt == right.lastWordAt else { return false }
             guard left.undelivered == right.undelivered else { return false }
             guard left.solutionAfter == right.solutionAfter else { return false }
-            guard left.answeredSolution == right.answeredSolution else { return false }
+            guard left.isSolutionAnswered == right.isSolutionAnswered else { return false }
             guard left.isRejected == right.isRejected else { return false }
-            guard left.closesNotBefore == right.closesNotBefore else { return false }
             guard left.lastMessage == right.lastMessage else { return false }
             guard left.noReply == right.noReply else { return false }
             guard left.isForged == right.isForged else { return false }
@@ -535,7 +524,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.closedAt == right.closedAt else { return false }
             guard left.archivedAt == right.archivedAt else { return false }
             guard left.reopenCount == right.reopenCount else { return false }
-            guard left.hasAskedTwice == right.hasAskedTwice else { return false }
             guard left.answers == right.answers else { return false }
             guard left.hasSpoken == right.hasSpoken else { return false }
             guard left.firstWorker == right.firstWorker else { return false }
@@ -578,33 +566,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.milestones == right.milestones else { return false }
             guard left.mentions == right.mentions else { return false }
             return true
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            for item in self.links { needed = max(needed, item.versionNeeded) }
-            if let item = self.escalation { needed = max(needed, item.versionNeeded) }
-            if let item = self.moved { needed = max(needed, item.versionNeeded) }
-            if !self.senders.isEmpty { needed = max(needed, 2) }
-            if self.review != nil { needed = max(needed, 2) }
-            if !self.publicAfter.isProtoDefault { needed = max(needed, 5) }
-            if !self.isTitleInternal.isProtoDefault { needed = max(needed, 5) }
-            if !self.hasChatEnded.isProtoDefault { needed = max(needed, 5) }
-            if !self.isSample.isProtoDefault { needed = max(needed, 5) }
-            if self.spam != nil { needed = max(needed, 5) }
-            if self.visitor != nil { needed = max(needed, 5) }
-            if self.chat != nil { needed = max(needed, 5) }
-            if self.ringsUntil != nil { needed = max(needed, 5) }
-            if self.calls != nil { needed = max(needed, 5) }
-            if self.assistant != nil { needed = max(needed, 5) }
-            if !self.hasAIAnswer.isProtoDefault { needed = max(needed, 5) }
-            if self.merge != nil { needed = max(needed, 5) }
-            if !self.mergeSources.isEmpty { needed = max(needed, 5) }
-            if self.assistance != nil { needed = max(needed, 5) }
-            if self.schedule != nil { needed = max(needed, 5) }
-            if !self.milestones.isEmpty { needed = max(needed, 5) }
-            if !self.mentions.isEmpty { needed = max(needed, 5) }
-            return needed
         }
     }
 
@@ -777,21 +738,15 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.solutionAfter }
         _modify { Box.makeUnique(&box); yield &box.value.solutionAfter }
     }
-    /// The solution that the customer has replied to. Nil once staff have answered that reply.
-    package var answeredSolution: AnsweredSolution? {
-        get { box.value.answeredSolution }
-        _modify { Box.makeUnique(&box); yield &box.value.answeredSolution }
+    /// True if the customer has replied to a solution, and staff have not answered that reply.
+    package var isSolutionAnswered: Bool {
+        get { box.value.isSolutionAnswered }
+        _modify { Box.makeUnique(&box); yield &box.value.isSolutionAnswered }
     }
     /// True if the customer's last message rejected the solution.
     package var isRejected: Bool {
         get { box.value.isRejected }
         _modify { Box.makeUnique(&box); yield &box.value.isRejected }
-    }
-    /// The earliest time at which a resolved case may close, if the customer replied to the solution
-    /// only to say thanks. Set only below cluster version 5.
-    package var closesNotBefore: Timestamp? {
-        get { box.value.closesNotBefore }
-        _modify { Box.makeUnique(&box); yield &box.value.closesNotBefore }
     }
     /// The last public message. Staff only.
     package var lastMessage: LastMessageRecord? {
@@ -835,11 +790,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var reopenCount: UInt32 {
         get { box.value.reopenCount }
         _modify { Box.makeUnique(&box); yield &box.value.reopenCount }
-    }
-    /// True if the customer wrote again before receiving a reply.
-    package var hasAskedTwice: Bool {
-        get { box.value.hasAskedTwice }
-        _modify { Box.makeUnique(&box); yield &box.value.hasAskedTwice }
     }
     /// The number of messages that human staff have sent to the customer.
     package var answers: UInt32 {
@@ -1050,7 +1000,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.schedule }
     }
     /// The facts by which the statistics count the case, at most one of each kind. Empty if the case
-    /// began below cluster version 5, is a sample, or is erased.
+    /// is a sample, or is erased.
     package var milestones: [Milestone] {
         get { box.value.milestones }
         _modify { Box.makeUnique(&box); yield &box.value.milestones }
@@ -1094,9 +1044,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         lastWordAt: Timestamp? = nil,
         undelivered: UInt32 = 0,
         solutionAfter: UInt64 = 0,
-        answeredSolution: AnsweredSolution? = nil,
+        isSolutionAnswered: Bool = false,
         isRejected: Bool = false,
-        closesNotBefore: Timestamp? = nil,
         lastMessage: LastMessageRecord? = nil,
         noReply: NoReplyWait? = nil,
         isForged: Bool = false,
@@ -1105,7 +1054,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         closedAt: Timestamp? = nil,
         archivedAt: Timestamp? = nil,
         reopenCount: UInt32 = 0,
-        hasAskedTwice: Bool = false,
         answers: UInt32 = 0,
         hasSpoken: Bool = false,
         firstWorker: PrincipalID? = nil,
@@ -1148,7 +1096,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, answeredSolution: answeredSolution, isRejected: isRejected, closesNotBefore: closesNotBefore, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, hasAskedTwice: hasAskedTwice, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1156,7 +1104,6 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     /// A copy of the fields that the customer may read.
     package var customerFields: Self {
@@ -1846,12 +1793,6 @@ package struct CaseLinkRecord: Hashable, Sendable, ProtoMessage {
         self.other = try reader.plain(2)
         self.entry = try reader.plain(3)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.entry.isProtoDefault { needed = max(needed, 2) }
-        return needed
-    }
 }
 
 /// A queue and its team, as read from the directory when the command was validated.
@@ -2003,47 +1944,10 @@ package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A solution that the customer has replied to. It is kept until staff respond, so that the solution
-/// can be restored if the reply was only a thank-you.
-package struct AnsweredSolution: Hashable, Sendable, ProtoMessage {
-    /// The time at which the solution was proposed.
-    package var at: Timestamp
-    /// How long the resolved case waits for the customer.
-    package var reopenWindow: TimeSpan
-    /// The number of the last entry before the solution.
-    package var after: UInt64
-
-    package init(
-        at: Timestamp,
-        reopenWindow: TimeSpan,
-        after: UInt64 = 0
-    ) {
-        self.at = at
-        self.reopenWindow = reopenWindow
-        self.after = after
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.after)
-        writer.plain(2, self.reopenWindow)
-        writer.plain(1, self.at)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.at = try reader.plain(1)
-        self.reopenWindow = try reader.plain(2)
-        self.after = try reader.plain(3)
-    }
-}
-
 /// An open-ended wait: the case waits for a reply, or is parked without an end time.
 package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
     /// The start of the wait.
     package var since: Timestamp
-    /// If set, the case is resolved when the wait times out, and the value is how long the customer
-    /// can then reopen it. If nil, the case becomes active again instead. Withdrawn in cluster version
-    /// 5.
-    package var solvedFor: TimeSpan?
     /// The customer has been reminded.
     package var isReminded: Bool
     /// The time at which the reminder is due.
@@ -2054,13 +1958,11 @@ package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
 
     package init(
         since: Timestamp,
-        solvedFor: TimeSpan? = nil,
         isReminded: Bool = false,
         remindAt: Timestamp? = nil,
         mailDomain: String = ""
     ) {
         self.since = since
-        self.solvedFor = solvedFor
         self.isReminded = isReminded
         self.remindAt = remindAt
         self.mailDomain = mailDomain
@@ -2070,13 +1972,11 @@ package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
         writer.plain(5, self.mailDomain)
         writer.optional(4, self.remindAt)
         writer.plain(3, self.isReminded)
-        writer.optional(2, self.solvedFor)
         writer.plain(1, self.since)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.since = try reader.plain(1)
-        self.solvedFor = try reader.optional(2)
         self.isReminded = try reader.plain(3)
         self.remindAt = try reader.optional(4)
         self.mailDomain = try reader.plain(5)
@@ -2084,7 +1984,6 @@ package struct NoReplyWait: Hashable, Sendable, ProtoMessage {
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.since == right.since else { return false }
-        guard left.solvedFor == right.solvedFor else { return false }
         guard left.isReminded == right.isReminded else { return false }
         guard left.remindAt == right.remindAt else { return false }
         guard left.mailDomain.hasSameBytes(as: right.mailDomain) else { return false }
@@ -2240,12 +2139,6 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.wasHandedOn == right.wasHandedOn else { return false }
             return true
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.escalation { needed = max(needed, item.versionNeeded) }
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -2343,7 +2236,6 @@ package struct QueueMove: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// Tracks a service-level deadline. The clock is paused while staff cannot act on the case.
@@ -2478,12 +2370,6 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
         self.team = try reader.optional(5)
         self.keepsOpen = try reader.plain(65)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.keepsOpen.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// A queue's rule for customers who do not reply to a question.
@@ -2494,32 +2380,21 @@ package struct NoReplyRule: Hashable, Sendable, ProtoMessage {
     package var remindsAfter: TimeSpan?
     /// The text of the reminder. Empty selects the default text.
     package var reminder: String
-    /// How long to wait for a reply before the case returns to its owner or is resolved. Only working
+    /// How long to wait for a reply before the case returns to its owner. Only working
     /// time counts, as for `reminds_after`.
     package var endsAfter: TimeSpan
-    /// If true, the case is resolved when the wait ends. Withdrawn in cluster version 5.
-    package var solves: Bool
-    /// The notice sent to the customer when the case is resolved for lack of a reply. Empty selects
-    /// the default text.
-    package var farewell: String
 
     package init(
         remindsAfter: TimeSpan? = .days(3),
         reminder: String = "",
-        endsAfter: TimeSpan = .days(7),
-        solves: Bool = false,
-        farewell: String = ""
+        endsAfter: TimeSpan = .days(7)
     ) {
         self.remindsAfter = remindsAfter
         self.reminder = reminder
         self.endsAfter = endsAfter
-        self.solves = solves
-        self.farewell = farewell
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(5, self.farewell)
-        writer.plain(4, self.solves)
         writer.plain(3, self.endsAfter)
         writer.plain(2, self.reminder)
         writer.optional(1, self.remindsAfter)
@@ -2529,16 +2404,12 @@ package struct NoReplyRule: Hashable, Sendable, ProtoMessage {
         self.remindsAfter = try reader.optional(1)
         self.reminder = try reader.plain(2)
         self.endsAfter = try reader.plain(3)
-        self.solves = try reader.plain(4)
-        self.farewell = try reader.plain(5)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.remindsAfter == right.remindsAfter else { return false }
         guard left.reminder.hasSameBytes(as: right.reminder) else { return false }
         guard left.endsAfter == right.endsAfter else { return false }
-        guard left.solves == right.solves else { return false }
-        guard left.farewell.hasSameBytes(as: right.farewell) else { return false }
         return true
     }
 }

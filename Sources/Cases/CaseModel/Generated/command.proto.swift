@@ -48,7 +48,6 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case withdraw = 39
     case draft = 40
     case thanks = 41
-    case answerWithoutTaking = 42
     case remind = 43
     case noAnswer = 44
     case markRead = 45
@@ -115,7 +114,6 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .withdraw: "withdraw"
         case .draft: "draft"
         case .thanks: "thanks"
-        case .answerWithoutTaking: "answer-without-taking"
         case .remind: "remind"
         case .noAnswer: "no-answer"
         case .markRead: "mark-read"
@@ -138,28 +136,6 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .sendScheduledReply: "send-scheduled-reply"
         case .cancelScheduledReply: "cancel-scheduled-reply"
         case .holdReply: "hold-reply"
-        }
-    }
-
-    package var versionNeeded: ClusterVersion {
-        switch self {
-        case .markSender: 2
-        case .split: 2
-        case .review: 2
-        case .forward: 3
-        case .emailReplies: 5
-        case .markSpam: 5
-        case .reportCall: 5
-        case .merge: 5
-        case .undoMerge: 5
-        case .receiveMerge: 5
-        case .unlinkMerge: 5
-        case .redact: 5
-        case .scheduleReply: 5
-        case .sendScheduledReply: 5
-        case .cancelScheduledReply: 5
-        case .holdReply: 5
-        default: .first
         }
     }
 }
@@ -196,7 +172,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var salt: [UInt8]
         internal var reopenWindow: TimeSpan
         internal var retention: Retention?
-        internal var queuesWhereCommentPends: [QueueID]
         internal var escalationQueue: QueueFacts?
         internal var mail: MailFacts?
         internal var assignment: AssignmentFacts?
@@ -220,7 +195,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             salt: [UInt8] = [],
             reopenWindow: TimeSpan = .days(7),
             retention: Retention? = nil,
-            queuesWhereCommentPends: [QueueID] = [],
             escalationQueue: QueueFacts? = nil,
             mail: MailFacts? = nil,
             assignment: AssignmentFacts? = nil,
@@ -243,7 +217,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.salt = salt
             self.reopenWindow = reopenWindow
             self.retention = retention
-            self.queuesWhereCommentPends = queuesWhereCommentPends
             self.escalationQueue = escalationQueue
             self.mail = mail
             self.assignment = assignment
@@ -275,7 +248,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             writer.optional(11, self.assignment)
             writer.optional(10, self.mail)
             writer.optional(9, self.escalationQueue)
-            writer.repeated(8, self.queuesWhereCommentPends)
             writer.optional(7, self.retention)
             writer.plain(6, self.reopenWindow)
             writer.plain(5, self.salt)
@@ -293,7 +265,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.salt = try reader.plain(5)
             self.reopenWindow = try reader.plain(6)
             self.retention = try reader.optional(7)
-            self.queuesWhereCommentPends = try reader.repeated(8)
             self.escalationQueue = try reader.optional(9)
             self.mail = try reader.optional(10)
             self.assignment = try reader.optional(11)
@@ -318,7 +289,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.salt == right.salt else { return false }
             guard left.reopenWindow == right.reopenWindow else { return false }
             guard left.retention == right.retention else { return false }
-            guard left.queuesWhereCommentPends == right.queuesWhereCommentPends else { return false }
             guard left.escalationQueue == right.escalationQueue else { return false }
             guard left.mail == right.mail else { return false }
             guard left.assignment == right.assignment else { return false }
@@ -334,25 +304,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.named == right.named else { return false }
             guard left.isScheduled == right.isScheduled else { return false }
             return true
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.actor.versionNeeded)
-            needed = max(needed, self.action.versionNeeded)
-            needed = max(needed, self.copies.versionNeeded)
-            if self.claim != nil { needed = max(needed, 3) }
-            if !self.files.isEmpty { needed = max(needed, 3) }
-            for item in self.files { needed = max(needed, item.versionNeeded) }
-            if !self.setsPending.isProtoDefault { needed = max(needed, 5) }
-            if !self.titleFromLine.isProtoDefault { needed = max(needed, 5) }
-            if self.chat != nil { needed = max(needed, 5) }
-            if self.articles != nil { needed = max(needed, 5) }
-            if self.handOver != nil { needed = max(needed, 5) }
-            if !self.named.isEmpty { needed = max(needed, 5) }
-            for item in self.named { needed = max(needed, item.versionNeeded) }
-            if !self.isScheduled.isProtoDefault { needed = max(needed, 5) }
-            return needed
         }
     }
 
@@ -391,12 +342,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
     package var retention: Retention? {
         get { box.value.retention }
         _modify { Box.makeUnique(&box); yield &box.value.retention }
-    }
-    /// The queues in which a case automatically becomes pending when its owner writes to the customer.
-    /// Sorted. Empty from cluster version 5 on, which has `setsPending` instead.
-    package var queuesWhereCommentPends: [QueueID] {
-        get { box.value.queuesWhereCommentPends }
-        _modify { Box.makeUnique(&box); yield &box.value.queuesWhereCommentPends }
     }
     /// The target queue of an escalation, if it differs from the case's queue.
     package var escalationQueue: QueueFacts? {
@@ -483,7 +428,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         salt: [UInt8] = [],
         reopenWindow: TimeSpan = .days(7),
         retention: Retention? = nil,
-        queuesWhereCommentPends: [QueueID] = [],
         escalationQueue: QueueFacts? = nil,
         mail: MailFacts? = nil,
         assignment: AssignmentFacts? = nil,
@@ -499,7 +443,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         named: [Actor] = [],
         isScheduled: Bool = false
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, queuesWhereCommentPends: queuesWhereCommentPends, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -507,7 +451,6 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A node's data for a reply in a live chat.
@@ -612,9 +555,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     indirect case create(NewCase)
     /// A public comment by the requester, by staff, or by a third party through intake.
     indirect case comment(CaseMessage)
-    /// A supervisor's public comment that leaves the case waiting in its queue. Withdrawn in cluster
-    /// version 5.
-    case answerWithoutTaking(String)
     /// An automatic reply received by intake. It is stored as a note and does not change the status.
     case automaticReply(CaseMessage)
     /// An internal note.
@@ -638,9 +578,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case helped
     /// Puts the case on hold for internal input, optionally until a given time.
     case park(reason: String, until: Timestamp?)
-    /// Asks the requester a question. `keepsOpen` matters only below cluster version 5, where a
-    /// queue could resolve a case whose requester does not reply.
-    case requestInfo(question: String, keepsOpen: Bool = false)
+    /// Asks the requester a question.
+    case requestInfo(question: String)
     /// Waits for an external party.
     case waitForExternal(party: String, reason: String)
     /// Resumes work on the case.
@@ -745,7 +684,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         switch self {
         case .create: 1
         case .comment: 3
-        case .answerWithoutTaking: 42
         case .automaticReply: 4
         case .note: 5
         case .draft: 40
@@ -815,10 +753,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.put(1, value1)
         case .comment(let value3):
             writer.put(3, value3)
-        case .answerWithoutTaking(let value1):
-            let end = writer.count
-            writer.plain(1, value1)
-            writer.nest(42, since: end)
         case .automaticReply(let value4):
             writer.put(4, value4)
         case .note(let value1):
@@ -860,9 +794,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.optional(2, value2)
             writer.plain(1, value1)
             writer.nest(12, since: end)
-        case .requestInfo(let value1, let value2):
+        case .requestInfo(let value1):
             let end = writer.count
-            writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(13, since: end)
         case .waitForExternal(let value1, let value2):
@@ -1041,11 +974,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .create(try reader.take())
         case 3:
             self = .comment(try reader.take())
-        case 42:
-            let outer = try reader.enter()
-            self = .answerWithoutTaking(try reader.plain(1))
-            try reader.leave(outer)
-            try reader.advance()
         case 4:
             self = .automaticReply(try reader.take())
         case 5:
@@ -1097,7 +1025,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 13:
             let outer = try reader.enter()
-            self = .requestInfo(question: try reader.plain(1), keepsOpen: try reader.plain(2))
+            self = .requestInfo(question: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
         case 14:
@@ -1307,7 +1235,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         switch (left, right) {
         case (.create(let left1), .create(let right1)): return left1 == right1
         case (.comment(let left3), .comment(let right3)): return left3 == right3
-        case (.answerWithoutTaking(let left1), .answerWithoutTaking(let right1)): return left1.hasSameBytes(as: right1)
         case (.automaticReply(let left4), .automaticReply(let right4)): return left4 == right4
         case (.note(let left1), .note(let right1)): return left1.hasSameBytes(as: right1)
         case (.draft(let left1), .draft(let right1)): return left1.hasSameBytes(as: right1)
@@ -1316,7 +1243,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.escalate(let left1, let left2, let left3), .escalate(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3.hasSameBytes(as: right3)
         case (.callForHelp(let left11), .callForHelp(let right11)): return left11 == right11
         case (.park(let left1, let left2), .park(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
-        case (.requestInfo(let left1, let left2), .requestInfo(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.requestInfo(let left1), .requestInfo(let right1)): return left1.hasSameBytes(as: right1)
         case (.waitForExternal(let left1, let left2), .waitForExternal(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
         case (.proposeSolution(let left1, let left2), .proposeSolution(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
         case (.acceptSolution(let left1), .acceptSolution(let right1)): return left1.hasSameBytes(as: right1)
@@ -1358,141 +1285,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         default: return true
         }
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .create(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .comment(let value3):
-            needed = max(needed, value3.versionNeeded)
-        case .answerWithoutTaking(_):
-            break
-        case .automaticReply(let value4):
-            needed = max(needed, value4.versionNeeded)
-        case .note(_):
-            break
-        case .draft(_):
-            break
-        case .assign(_, _):
-            break
-        case .accept:
-            break
-        case .decline(_):
-            break
-        case .assignToMe:
-            break
-        case .escalate(_, _, _):
-            break
-        case .callForHelp(_):
-            break
-        case .helped:
-            break
-        case .park(_, _):
-            break
-        case .requestInfo(_, _):
-            break
-        case .waitForExternal(_, _):
-            break
-        case .resume:
-            break
-        case .proposeSolution(_, _):
-            break
-        case .acceptSolution(_):
-            break
-        case .rejectSolution(_):
-            break
-        case .thanks:
-            break
-        case .markRead:
-            break
-        case .reopen(_):
-            break
-        case .close(_):
-            break
-        case .transferToQueue(_, _):
-            break
-        case .takeBack:
-            break
-        case .followQueue(_):
-            break
-        case .transferToAgent(_, _):
-            break
-        case .reassign(_, _):
-            break
-        case .release(_):
-            break
-        case .delete(_):
-            break
-        case .markSpam:
-            needed = 5
-        case .restore:
-            break
-        case .erase(_):
-            break
-        case .withdraw:
-            break
-        case .update(_):
-            break
-        case .addTag(_):
-            break
-        case .removeTag(_):
-            break
-        case .link(let value29):
-            needed = max(needed, value29.versionNeeded)
-        case .attachInteraction(let value1, _):
-            needed = max(needed, value1.versionNeeded)
-        case .submitSurvey(_):
-            break
-        case .closeByTimer(_):
-            break
-        case .remind:
-            break
-        case .noAnswer:
-            break
-        case .archive(_):
-            break
-        case .delivered(_):
-            break
-        case .deliveryFailed(_):
-            break
-        case .serviceLevel(_):
-            break
-        case .markSender(_):
-            needed = 2
-        case .split(_, _):
-            needed = 2
-        case .review(_):
-            needed = 2
-        case .forward(_, _, _):
-            needed = 3
-        case .emailReplies:
-            needed = 5
-        case .reportCall(let value105):
-            needed = 5
-            needed = max(needed, value105.versionNeeded)
-        case .merge(let value140):
-            needed = 5
-            needed = max(needed, value140.versionNeeded)
-        case .undoMerge(_):
-            needed = 5
-        case .receiveMerge(_):
-            needed = 5
-        case .unlinkMerge(_):
-            needed = 5
-        case .redact(_, _):
-            needed = 5
-        case .scheduleReply(_, _, _):
-            needed = 5
-        case .sendScheduledReply(_):
-            needed = 5
-        case .cancelScheduledReply(_, _):
-            needed = 5
-        case .holdReply(_):
-            needed = 5
-        }
-        return needed
-    }
 }
 
 /// The arguments for closing the source of a merge.
@@ -1524,12 +1316,6 @@ package struct MergeOrder: Hashable, Sendable, ProtoMessage {
         self.target = try reader.plain(1)
         self.version = try reader.plain(2)
         self.obstacle = try reader.optional(3)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if let item = self.obstacle { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 }
 
@@ -1618,12 +1404,6 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         guard left.origin.hasSameBytes(as: right.origin) else { return false }
         guard left.isVisitor == right.isVisitor else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.isVisitor.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -1775,23 +1555,6 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.assistantLimit == right.assistantLimit else { return false }
             return true
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.firstMessage.versionNeeded)
-            for item in self.links { needed = max(needed, item.versionNeeded) }
-            if !self.senders.isEmpty { needed = max(needed, 2) }
-            if !self.sendsMessage.isProtoDefault { needed = max(needed, 5) }
-            if !self.isSample.isProtoDefault { needed = max(needed, 5) }
-            if self.spam != nil { needed = max(needed, 5) }
-            if self.visitor != nil { needed = max(needed, 5) }
-            if !self.chatWidget.isProtoDefault { needed = max(needed, 5) }
-            if self.call != nil { needed = max(needed, 5) }
-            if let item = self.call { needed = max(needed, item.versionNeeded) }
-            if self.triggerRun != nil { needed = max(needed, 5) }
-            if self.assistantLimit != nil { needed = max(needed, 5) }
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -1938,7 +1701,6 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 
     /// A copy of the fields that the customer may read.
     package var customerFields: Self {
@@ -2061,12 +1823,6 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.interaction == right.interaction else { return false }
             return true
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.interaction { needed = max(needed, item.versionNeeded) }
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -2128,7 +1884,6 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The customer of an incoming phone call.
@@ -2280,14 +2035,6 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.articles == right.articles else { return false }
             return true
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.interaction { needed = max(needed, item.versionNeeded) }
-            if self.chat != nil { needed = max(needed, 5) }
-            if self.articles != nil { needed = max(needed, 5) }
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -2333,7 +2080,6 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// One communication event: an e-mail, a chat, a call.
@@ -2354,9 +2100,8 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
     package var sentTo: String
     /// An incoming mail's HTML body, sanitized by `CleanHTML`. Empty if the plain text is sufficient.
     package var html: String
-    /// An incoming mail's text with its quoted history; empty if the message has all of it. Unset for
-    /// a mail that was stored before version 5, whose raw bytes must be parsed instead.
-    package var fullText: String?
+    /// An incoming mail's text with its quoted history; empty if the message has all of it.
+    package var fullText: String
     /// The time at which our mail server received the email. Zero if unknown.
     package var arrivedAt: Timestamp
 
@@ -2369,7 +2114,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         raw: [UInt8] = [],
         sentTo: String = "",
         html: String = "",
-        fullText: String? = nil,
+        fullText: String = "",
         arrivedAt: Timestamp = .zero
     ) {
         self.channel = channel
@@ -2386,7 +2131,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(10, self.arrivedAt)
-        writer.optional(9, self.fullText)
+        writer.plain(9, self.fullText)
         writer.plain(8, self.html)
         writer.plain(7, self.sentTo)
         writer.plain(6, self.raw)
@@ -2406,7 +2151,7 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         self.raw = try reader.plain(6)
         self.sentTo = try reader.plain(7)
         self.html = try reader.plain(8)
-        self.fullText = try reader.optional(9)
+        self.fullText = try reader.plain(9)
         self.arrivedAt = try reader.plain(10)
     }
 
@@ -2422,15 +2167,6 @@ package struct Interaction: Hashable, Sendable, ProtoMessage {
         guard left.fullText.hasSameBytes(as: right.fullText) else { return false }
         guard left.arrivedAt == right.arrivedAt else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.attachments { needed = max(needed, item.versionNeeded) }
-        if !self.html.isProtoDefault { needed = max(needed, 3) }
-        if self.fullText != nil { needed = max(needed, 5) }
-        if !self.arrivedAt.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -2477,13 +2213,6 @@ package struct CopyChoice: Hashable, Sendable, ProtoMessage {
         guard left.isExact == right.isExact else { return false }
         guard left.blind.hasSameBytes(as: right.blind) else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.isExact.isProtoDefault { needed = max(needed, 5) }
-        if !self.blind.isEmpty { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -2850,12 +2579,6 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         guard left.notMentioned.hasSameBytes(as: right.notMentioned) else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.notMentioned.isEmpty { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// The reason why a rule refused a command. The refusal is identical on every replica and is stored
@@ -2908,9 +2631,6 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     /// The customer cannot be reached: they have no known mail address and cannot read the case on
     /// the web.
     case noWay(action: ActionName)
-    /// The command needs this cluster version. This refusal is not stored, so a retry works after an
-    /// upgrade.
-    case needsVersion(ClusterVersion)
     /// The source of a merge has changed since the target was linked. This refusal is not stored,
     /// and the merge begins again.
     case overtaken
@@ -2940,7 +2660,6 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case .queueClosed: 20
         case .draftsOnly: 21
         case .noWay: 22
-        case .needsVersion: 23
         case .overtaken: 140
         }
     }
@@ -3030,8 +2749,6 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(22, since: end)
-        case .needsVersion(let value23):
-            writer.put(23, value23)
         case .overtaken:
             let end = writer.count
             writer.nest(140, since: end)
@@ -3141,8 +2858,6 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
             self = .noWay(action: try reader.plain(1))
             try reader.leave(outer)
             try reader.advance()
-        case 23:
-            self = .needsVersion(try reader.take())
         case 140:
             let outer = try reader.enter()
             self = .overtaken
@@ -3172,63 +2887,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case (.queueClosed(let left20), .queueClosed(let right20)): return left20 == right20
         case (.draftsOnly(let left21), .draftsOnly(let right21)): return left21 == right21
         case (.noWay(let left1), .noWay(let right1)): return left1 == right1
-        case (.needsVersion(let left23), .needsVersion(let right23)): return left23 == right23
         default: return true
         }
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .notFound:
-            break
-        case .wrongStatus(let value1, _):
-            needed = max(needed, value1.versionNeeded)
-        case .wrongRole(let value1, _):
-            needed = max(needed, value1.versionNeeded)
-        case .notByLink(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .notOwner(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .notRequester:
-            break
-        case .wrongTeam(_):
-            break
-        case .missing(_):
-            break
-        case .invalid(_, _):
-            break
-        case .tooLong(_, _):
-            break
-        case .staleVersion(_):
-            break
-        case .unsuitableAgent(_, _):
-            break
-        case .needsSupervisor:
-            break
-        case .overLimit(_, _):
-            break
-        case .notDue(_):
-            break
-        case .alreadyDone(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .keyReused:
-            break
-        case .staleEpoch:
-            break
-        case .ownerAtWork(_):
-            break
-        case .queueClosed(_):
-            break
-        case .draftsOnly(_):
-            break
-        case .noWay(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .needsVersion(_):
-            break
-        case .overtaken:
-            needed = 5
-        }
-        return needed
     }
 }

@@ -113,14 +113,6 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
         self.staffDigest = try reader.optional(15)
         self.previous = try reader.plain(16)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.action.versionNeeded)
-        if let item = self.before { needed = max(needed, item.versionNeeded) }
-        needed = max(needed, self.after.versionNeeded)
-        return needed
-    }
 }
 
 /// The customer names that an audit entry omits. After a case is erased, they are kept for ten more
@@ -194,13 +186,6 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
             self.rawDigest = try reader.optional(3)
             self.isRedacted = try reader.plain(145)
         }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.event.versionNeeded)
-            if !self.isRedacted.isProtoDefault { needed = max(needed, 5) }
-            return needed
-        }
     }
 
     /// Ascending by offset.
@@ -218,12 +203,6 @@ package struct ChangeContents: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.items = try reader.repeated(1)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.items { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 }
 
@@ -335,14 +314,6 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.isLiveChat = try reader.plain(90)
             self.ringsUntil = try reader.optional(100)
             self.isInCall = try reader.plain(105)
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if !self.isLiveChat.isProtoDefault { needed = max(needed, 5) }
-            if self.ringsUntil != nil { needed = max(needed, 5) }
-            if !self.isInCall.isProtoDefault { needed = max(needed, 5) }
-            return needed
         }
     }
 
@@ -472,7 +443,6 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A command's author, origin and salt. This data can identify a customer, so the audit entry
@@ -534,9 +504,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case escalated(Escalation)
     /// The case was put on hold.
     case parked(reason: String, until: Timestamp?)
-    /// The case began waiting for a reply. If `solvedFor` is set, the case is resolved when the wait
-    /// times out, and the customer can reopen it for that long.
-    case waiting(PendingReason, solvedFor: TimeSpan? = nil)
+    /// The case began waiting for a reply.
+    case waiting(PendingReason)
     /// Records the status that the case had before it was assigned. If the new owner has not
     /// accepted the case by `until`, the case returns to that status.
     case assignedFrom(CaseStatus, until: Timestamp?)
@@ -679,11 +648,8 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             writer.optional(2, value2)
             writer.plain(1, value1)
             writer.nest(9, since: end)
-        case .waiting(let value1, let value2):
-            let end = writer.count
-            writer.optional(2, value2)
-            writer.plain(1, value1)
-            writer.nest(10, since: end)
+        case .waiting(let value10):
+            writer.put(10, value10)
         case .assignedFrom(let value1, let value2):
             let end = writer.count
             writer.optional(2, value2)
@@ -813,10 +779,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
             try reader.leave(outer)
             try reader.advance()
         case 10:
-            let outer = try reader.enter()
-            self = .waiting(try reader.plain(1), solvedFor: try reader.optional(2))
-            try reader.leave(outer)
-            try reader.advance()
+            self = .waiting(try reader.take())
         case 11:
             let outer = try reader.enter()
             self = .assignedFrom(try reader.plain(1), until: try reader.optional(2))
@@ -923,7 +886,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.drafted(let left1), .drafted(let right1)): return left1.hasSameBytes(as: right1)
         case (.escalated(let left8), .escalated(let right8)): return left8 == right8
         case (.parked(let left1, let left2), .parked(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
-        case (.waiting(let left1, let left2), .waiting(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.waiting(let left10), .waiting(let right10)): return left10 == right10
         case (.assignedFrom(let left1, let left2), .assignedFrom(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.declined(let left1), .declined(let right1)): return left1 == right1
         case (.resolved(let left1, let left2), .resolved(let right1, let right2)): return left1 == right1 && left2 == right2
@@ -951,90 +914,6 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
         case (.scheduleEnded(let left1), .scheduleEnded(let right1)): return left1 == right1
         default: return true
         }
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .created(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .statusChanged(_, _, let value3, _):
-            needed = max(needed, value3.versionNeeded)
-        case .ownerChanged(_, _, _):
-            break
-        case .queueChanged(_, _):
-            break
-        case .commentAdded(let value1, _):
-            needed = max(needed, value1.versionNeeded)
-        case .noteAdded(_, let value2):
-            if let item = value2 { needed = max(needed, item.versionNeeded) }
-        case .drafted(_):
-            break
-        case .escalated(let value8):
-            needed = max(needed, value8.versionNeeded)
-        case .parked(_, _):
-            break
-        case .waiting(_, _):
-            break
-        case .assignedFrom(_, _):
-            break
-        case .declined(_):
-            break
-        case .resolved(_, _):
-            break
-        case .reopened:
-            break
-        case .fieldChanged(_, _, _):
-            break
-        case .tagChanged(_, _):
-            break
-        case .linked(let value17):
-            needed = max(needed, value17.versionNeeded)
-        case .interactionAttached(let value1, _):
-            needed = max(needed, value1.versionNeeded)
-        case .surveySubmitted(_):
-            break
-        case .erased(_):
-            break
-        case .deliveryEnded(_):
-            break
-        case .serviceLevel(_, _):
-            break
-        case .calledForHelp(_):
-            break
-        case .helped:
-            break
-        case .senderMarked(_):
-            needed = 2
-        case .reviewed(_):
-            needed = 2
-        case .repliesUnseen(_, let value2):
-            needed = 5
-            if let item = value2 { needed = max(needed, item.versionNeeded) }
-        case .callChanged(let value105):
-            needed = 5
-            needed = max(needed, value105.versionNeeded)
-        case .triggered(_):
-            needed = 5
-        case .mergedInto(_):
-            needed = 5
-        case .mergeUndone(_):
-            needed = 5
-        case .mergeReceived(_):
-            needed = 5
-        case .mergeUnlinked(_):
-            needed = 5
-        case .redacted(_):
-            needed = 5
-        case .replyScheduled(let value150):
-            needed = 5
-            needed = max(needed, value150.versionNeeded)
-        case .replyHeld(_):
-            needed = 5
-        case .scheduleEnded(_):
-            needed = 5
-        }
-        return needed
     }
 }
 
@@ -1103,12 +982,6 @@ package struct ScheduledMessage: Hashable, Sendable, ProtoMessage, CustomReflect
             guard left.mailDomain.hasSameBytes(as: right.mailDomain) else { return false }
             return true
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.interaction { needed = max(needed, item.versionNeeded) }
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -1168,7 +1041,6 @@ package struct ScheduledMessage: Hashable, Sendable, ProtoMessage, CustomReflect
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The removal of one message or attachment.
@@ -1286,12 +1158,6 @@ package struct CallChange: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.caller = try reader.optional(3)
             self.interaction = try reader.optional(4)
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.interaction { needed = max(needed, item.versionNeeded) }
-            return needed
-        }
     }
 
     var box: Box<Fields>
@@ -1330,7 +1196,6 @@ package struct CallChange: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// Case statistics. They can be summed across shards and periods in any order. Sums wrap around, so
@@ -1432,23 +1297,10 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.satisfied = try reader.plain(192)
             self.arrivals = try reader.repeated(193)
         }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.firstAnswer.versionNeeded)
-            needed = max(needed, self.solution.versionNeeded)
-            if !self.resolvedByAI.isProtoDefault { needed = max(needed, 5) }
-            if !self.dissatisfied.isProtoDefault { needed = max(needed, 5) }
-            if !self.satisfied.isProtoDefault { needed = max(needed, 5) }
-            if !self.arrivals.isEmpty { needed = max(needed, 5) }
-            return needed
-        }
     }
 
     var box: Box<Fields>
 
-    /// It can be negative in rows of cluster version 4, which subtracts a mere thank-you in the queue
-    /// that it was moved to.
     package var created: Int64 {
         get { box.value.created }
         _modify { Box.makeUnique(&box); yield &box.value.created }
@@ -1552,59 +1404,30 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A histogram of durations. Averages are exact, and percentiles are accurate to 3%. Sketches can be
 /// merged in any order.
 package struct DurationSketch: Hashable, Sendable, ProtoMessage {
-    package struct SizeClass: Hashable, Sendable, ProtoMessage {
-        package var number: UInt64
-        package var count: UInt64
-
-        package init(
-            number: UInt64 = 0,
-            count: UInt64 = 0
-        ) {
-            self.number = number
-            self.count = count
-        }
-
-        package func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(2, self.count)
-            writer.plain(1, self.number)
-        }
-
-        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.number = try reader.plain(1)
-            self.count = try reader.plain(2)
-        }
-    }
-
     /// The number of durations.
     package var count: UInt64
     /// The sum of all durations, in milliseconds.
     package var sum: UInt64
-    /// The histogram's non-empty buckets in ascending order, as cluster version 4 writes them.
-    package var classes: [DurationSketch.SizeClass]
-    /// The buckets as a `Histogram`, which is several times as fast to read.
+    /// The non-empty buckets, as a `Histogram`.
     package var buckets: [Int64]
 
     package init(
         count: UInt64 = 0,
         sum: UInt64 = 0,
-        classes: [DurationSketch.SizeClass] = [],
         buckets: [Int64] = []
     ) {
         self.count = count
         self.sum = sum
-        self.classes = classes
         self.buckets = buckets
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(4, self.buckets)
-        writer.repeated(3, self.classes)
         writer.plain(2, self.sum)
         writer.plain(1, self.count)
     }
@@ -1612,14 +1435,7 @@ package struct DurationSketch: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.count = try reader.plain(1)
         self.sum = try reader.plain(2)
-        self.classes = try reader.repeated(3)
         self.buckets = try reader.repeated(4)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.buckets.isEmpty { needed = max(needed, 5) }
-        return needed
     }
 }
 

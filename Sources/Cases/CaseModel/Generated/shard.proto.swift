@@ -26,12 +26,6 @@ package struct StampedShardCommand: Hashable, Sendable, ProtoMessage {
         self.at = try reader.plain(1)
         self.command = try reader.plain(2)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.command.versionNeeded)
-        return needed
-    }
 }
 
 /// A time before which all email to one of a queue's mailboxes has been imported.
@@ -72,7 +66,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// key. Once stored, the case ID never changes.
     case recordClaim(key: String, channel: PrincipalID, caseID: CaseID)
     /// Closes or resumes one batch of the cases that are due at `asOf`. Sent by the coordinator.
-    case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32)
+    case sweep(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp = .zero, reads: [MailboxRead] = [])
     /// Starts the nightly run with this number, and advances the shard's clock to the run's cutoff
     /// time (`boundary`). Sent by the coordinator.
     case beginNight(epoch: Epoch, night: UInt64, boundary: Timestamp)
@@ -117,19 +111,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Stores one chunk of a file. A file that no command attaches within a day is removed.
     /// Returns 0 if an upload exceeds the budget of its case.
     case putChunk(file: SHA256Digest, number: UInt64, bytes: [UInt8], upload: Upload? = nil)
-    /// Like `sweep`, but closes no cases and sends no reminders. A customer's reply may be waiting
-    /// in a mailbox that has not been fetched yet.
-    case sweepBeforeMail(epoch: Epoch, asOf: Timestamp, limit: UInt32)
     /// Erases one batch of the archived cases whose retention period has ended. Sent by the
     /// coordinator.
     case erasePage(epoch: Epoch, closedBefore: Timestamp, limit: UInt32)
-    /// Like `sweep`, but skips case closings, reminders and erasures that were due at or before
-    /// `held_through`. The restore may have lost a change that cancelled them, such as a customer's
-    /// reply.
-    case sweepAfterRestore(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp)
-    /// Like `sweep_after_restore`, but also skips the closings and reminders of a queue whose
-    /// mailboxes have not been read since those fell due, for three days at most.
-    case sweepReadMail(epoch: Epoch, asOf: Timestamp, limit: UInt32, heldThrough: Timestamp, reads: [MailboxRead])
     /// Records that a chat's visitor has seen the entries up to `through`. This is no change of the
     /// case: it gets no new version and no history entry. Returns 1 if a reply is newly seen.
     case markSeen(CaseID, through: UInt64)
@@ -163,10 +147,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .refuseMail: 17
         case .raiseVersion: 18
         case .putChunk: 19
-        case .sweepBeforeMail: 20
         case .erasePage: 21
-        case .sweepAfterRestore: 22
-        case .sweepReadMail: 23
         case .markSeen: 24
         case .onProfile: 130
         case .eraseProfile: 131
@@ -193,8 +174,10 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(3, since: end)
-        case .sweep(let value1, let value2, let value3):
+        case .sweep(let value1, let value2, let value3, let value4, let value5):
             let end = writer.count
+            writer.repeated(5, value5)
+            writer.plain(4, value4)
             writer.plain(3, value3)
             writer.plain(2, value2)
             writer.plain(1, value1)
@@ -280,33 +263,12 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(19, since: end)
-        case .sweepBeforeMail(let value1, let value2, let value3):
-            let end = writer.count
-            writer.plain(3, value3)
-            writer.plain(2, value2)
-            writer.plain(1, value1)
-            writer.nest(20, since: end)
         case .erasePage(let value1, let value2, let value3):
             let end = writer.count
             writer.plain(3, value3)
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(21, since: end)
-        case .sweepAfterRestore(let value1, let value2, let value3, let value4):
-            let end = writer.count
-            writer.plain(4, value4)
-            writer.plain(3, value3)
-            writer.plain(2, value2)
-            writer.plain(1, value1)
-            writer.nest(22, since: end)
-        case .sweepReadMail(let value1, let value2, let value3, let value4, let value5):
-            let end = writer.count
-            writer.repeated(5, value5)
-            writer.plain(4, value4)
-            writer.plain(3, value3)
-            writer.plain(2, value2)
-            writer.plain(1, value1)
-            writer.nest(23, since: end)
         case .markSeen(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
@@ -347,7 +309,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 4:
             let outer = try reader.enter()
-            self = .sweep(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3))
+            self = .sweep(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4), reads: try reader.repeated(5))
             try reader.leave(outer)
             try reader.advance()
         case 5:
@@ -419,24 +381,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .putChunk(file: try reader.plain(1), number: try reader.plain(2), bytes: try reader.plain(3), upload: try reader.optional(4))
             try reader.leave(outer)
             try reader.advance()
-        case 20:
-            let outer = try reader.enter()
-            self = .sweepBeforeMail(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3))
-            try reader.leave(outer)
-            try reader.advance()
         case 21:
             let outer = try reader.enter()
             self = .erasePage(epoch: try reader.plain(1), closedBefore: try reader.plain(2), limit: try reader.plain(3))
-            try reader.leave(outer)
-            try reader.advance()
-        case 22:
-            let outer = try reader.enter()
-            self = .sweepAfterRestore(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4))
-            try reader.leave(outer)
-            try reader.advance()
-        case 23:
-            let outer = try reader.enter()
-            self = .sweepReadMail(epoch: try reader.plain(1), asOf: try reader.plain(2), limit: try reader.plain(3), heldThrough: try reader.plain(4), reads: try reader.repeated(5))
             try reader.leave(outer)
             try reader.advance()
         case 24:
@@ -466,7 +413,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.onCase(let left1, let left2), .onCase(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.claim(let left1, let left2, let left3), .claim(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
         case (.recordClaim(let left1, let left2, let left3), .recordClaim(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
-        case (.sweep(let left1, let left2, let left3), .sweep(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.sweep(let left1, let left2, let left3, let left4, let left5), .sweep(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
         case (.beginNight(let left1, let left2, let left3), .beginNight(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.archivePage(let left1, let left2, let left3, let left4), .archivePage(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.ownerGone(let left1, let left2, let left3), .ownerGone(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
@@ -482,78 +429,13 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
         case (.putChunk(let left1, let left2, let left3, let left4), .putChunk(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
-        case (.sweepBeforeMail(let left1, let left2, let left3), .sweepBeforeMail(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
-        case (.sweepAfterRestore(let left1, let left2, let left3, let left4), .sweepAfterRestore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
-        case (.sweepReadMail(let left1, let left2, let left3, let left4, let left5), .sweepReadMail(let right1, let right2, let right3, let right4, let right5)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4 && left5 == right5
         case (.markSeen(let left1, let left2), .markSeen(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.onProfile(let left1, let left2), .onProfile(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.eraseProfile(let left131), .eraseProfile(let right131)): return left131 == right131
         case (.readMention(let left1, let left2, let left3), .readMention(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         default: return true
         }
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .onCase(let value1, _):
-            needed = max(needed, value1.versionNeeded)
-        case .claim(_, _, _):
-            break
-        case .recordClaim(_, _, _):
-            break
-        case .sweep(_, _, _):
-            break
-        case .beginNight(_, _, _):
-            break
-        case .archivePage(_, _, _, _):
-            break
-        case .ownerGone(_, _, _):
-            break
-        case .ownerBack(_, _):
-            break
-        case .offer(_, _, _, _, _):
-            break
-        case .endReservations(_, _):
-            break
-        case .closeQueue(_, _):
-            break
-        case .beginDelivery(_, _, _, _, _):
-            break
-        case .endDelivery(_):
-            break
-        case .retryDeliveries(_, _):
-            break
-        case .setService(_, let value2):
-            needed = max(needed, value2.versionNeeded)
-        case .allowAutomatic(_, _):
-            break
-        case .refuseMail(_, _):
-            break
-        case .raiseVersion(_):
-            break
-        case .putChunk(_, _, _, let value4):
-            needed = 3
-            if value4 != nil { needed = max(needed, 5) }
-        case .sweepBeforeMail(_, _, _):
-            needed = 3
-        case .erasePage(_, _, _):
-            needed = 4
-        case .sweepAfterRestore(_, _, _, _):
-            needed = 4
-        case .sweepReadMail(_, _, _, _, _):
-            needed = 5
-        case .markSeen(_, _):
-            needed = 5
-        case .onProfile(_, _):
-            needed = 5
-        case .eraseProfile(_):
-            needed = 5
-        case .readMention(_, _, _):
-            needed = 5
-        }
-        return needed
     }
 }
 
@@ -885,81 +767,31 @@ package enum ShardResult: Hashable, Sendable, ProtoMessage {
         default: throw reader.unexpected
         }
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .accepted(let value1):
-            needed = max(needed, value1.versionNeeded)
-        case .refused(let value2):
-            needed = max(needed, value2.versionNeeded)
-        case .claimed(_):
-            break
-        case .swept(_, _, _):
-            break
-        case .profile(_):
-            needed = 5
-        }
-        return needed
-    }
 }
 
 /// The rules of all queues.
 package struct QueueServices: Hashable, Sendable, ProtoMessage {
-    package struct Item: Hashable, Sendable, ProtoMessage, CustomReflectable {
-        struct Fields: Hashable, Sendable {
-            internal var queue: QueueID
-            internal var service: QueueService
-
-            internal init(
-                queue: QueueID,
-                service: QueueService
-            ) {
-                self.queue = queue
-                self.service = service
-            }
-
-            internal func writeFields(to writer: inout ProtoWriter) {
-                writer.plain(2, self.service)
-                writer.plain(1, self.queue)
-            }
-
-            internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-                self.queue = try reader.plain(1)
-                self.service = try reader.plain(2)
-            }
-
-            internal var versionNeeded: ClusterVersion {
-                var needed = ClusterVersion.first
-                needed = max(needed, self.service.versionNeeded)
-                return needed
-            }
-        }
-
-        var box: Box<Fields>
-
-        package var queue: QueueID {
-            get { box.value.queue }
-            _modify { Box.makeUnique(&box); yield &box.value.queue }
-        }
-        package var service: QueueService {
-            get { box.value.service }
-            _modify { Box.makeUnique(&box); yield &box.value.service }
-        }
+    package struct Item: Hashable, Sendable, ProtoMessage {
+        package var queue: QueueID
+        package var service: QueueService
 
         package init(
             queue: QueueID,
             service: QueueService
         ) {
-            box = Box(Fields(queue: queue, service: service))
+            self.queue = queue
+            self.service = service
         }
 
-        package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
-        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
-        package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
-        package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
-        package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-        package var versionNeeded: ClusterVersion { box.value.versionNeeded }
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.service)
+            writer.plain(1, self.queue)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.queue = try reader.plain(1)
+            self.service = try reader.plain(2)
+        }
     }
 
     /// Ascending by the bytes of the queue's name.
@@ -977,11 +809,5 @@ package struct QueueServices: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.items = try reader.repeated(1)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.items { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 }

@@ -141,7 +141,7 @@ package enum CaseMachine {
         events.append(
             .statusChanged(from: .new, to: pends ? .pending : status, action: action, reason: "")
         )
-        return events + (pends ? [.waiting(.requester, solvedFor: nil)] : [])
+        return events + (pends ? [.waiting(.requester)] : [])
     }
 
     /// Returns the events of a case that staff begin with a message to the customer. The message is
@@ -176,18 +176,13 @@ package enum CaseMachine {
 
     /// Returns the actions that `actor` may currently perform on the case, ordered by raw value.
     /// Action arguments, such as texts or a target agent, are not checked.
-    package static func actions(
-        openTo actor: Actor,
-        on record: CaseRecord,
-        under version: ClusterVersion = .newest
-    ) -> [ActionName] {
+    package static func actions(openTo actor: Actor, on record: CaseRecord) -> [ActionName] {
         guard maySee(actor, record) else { return [] }
         let isMute = actor.role.isStaff && !record.reachesCustomer
         let possible = Relationship.possible(for: actor)
         var found: [ActionName] = []
         for row in rowsByStatus[Int(record.status.rawValue)]
-        where !row.by.isDisjoint(with: possible) && row.on != found.last && row.applies(in: version)
-        {
+        where !row.by.isDisjoint(with: possible) && row.on != found.last {
             if isMute, answers.contains(row.on) { continue }
             let relationship = Relationship.of(actor, in: record, doing: row.on)
             if !row.by.isDisjoint(with: relationship), isOpen(row, actor, record) {
@@ -197,9 +192,7 @@ package enum CaseMachine {
         return found
     }
 
-    private static let answers: Set<ActionName> = [
-        .comment, .answerWithoutTaking, .requestInfo, .scheduleReply,
-    ]
+    private static let answers: Set<ActionName> = [.comment, .requestInfo, .scheduleReply]
 
     /// The rows that lead from each status, by its raw value, in the order of their actions.
     private static let rowsByStatus: [[Transition]] = (0...CaseStatus.allCases.count).map {
@@ -249,19 +242,11 @@ package enum CaseMachine {
         }
         let possible = Relationship.possible(for: actor)
         let rows = rows[Int(action.rawValue)]
-        let version = context.facts.version
-        func isForRole(_ row: Transition) -> Bool {
-            !row.by.isDisjoint(with: possible) && row.applies(in: version)
-        }
+        func isForRole(_ row: Transition) -> Bool { !row.by.isDisjoint(with: possible) }
         func isForStatus(_ row: Transition) -> Bool {
             isForRole(row) && row.from.contains(record.status)
         }
-        guard rows.contains(where: isForRole) else {
-            guard rows.isEmpty || rows.contains(where: { $0.applies(in: version) }) else {
-                throw .invalid(field: "action", reason: "was withdrawn")
-            }
-            throw refusal(action, to: actor)
-        }
+        guard rows.contains(where: isForRole) else { throw refusal(action, to: actor) }
         // The lines of a chat cross all the time, so none makes the agent's next one stale. The
         // built-in AI agent relies on the version to answer only once.
         let isChatLine = action == .comment && record.isLiveChat && actor.id != .assistant

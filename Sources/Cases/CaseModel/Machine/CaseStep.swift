@@ -130,18 +130,15 @@ extension CaseMachine {
             by: command.actor,
             action: command.action.name,
             at: at,
-            service: facts.service,
-            under: facts.version
+            service: facts.service
         )
-        if facts.version >= 5 {
-            after.recordMilestones(
-                events,
-                since: start,
-                command.action.name,
-                by: command.actor,
-                service: facts.service
-            )
-        }
+        after.recordMilestones(
+            events,
+            since: start,
+            command.action.name,
+            by: command.actor,
+            service: facts.service
+        )
         return CaseStep(command, events, from: before, to: after)
     }
 

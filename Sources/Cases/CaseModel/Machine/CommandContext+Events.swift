@@ -7,8 +7,7 @@ import Primitives
 extension CommandContext {
     func events(of row: Transition) throws(CaseRefusal) -> [CaseEvent] {
         var said = try words(row.effects)
-        if record.answeredSolution != nil, said.contains(where: \.isWordOfStaff), actor.role.isStaff
-        {
+        if record.isSolutionAnswered, said.contains(where: \.isWordOfStaff), actor.role.isStaff {
             // The customer wrote back after the solution, and staff are now answering them. Only at
             // this point does the case count as reopened.
             said.append(.reopened)
@@ -90,16 +89,12 @@ extension CommandContext {
                 : [.commentAdded(message, byThirdParty: thirdParty)] + titleFromLine
         case .proposeSolution(let text, let message):
             return (text.isBlank ? [] : [note(text)]) + (message.isBlank ? [] : [comment(message)])
-        case .requestInfo(let text, _), .answerWithoutTaking(let text):
+        case .requestInfo(let text):
             return [comment(text)]
         // The queue's reminder may be empty. A default text is then filled in when the mail is
         // sent.
         case .remind:
-            return [comment(noReplyRule.reminder)]
-        case .noAnswer:
-            let isSaid =
-                !noReplyRule.farewell.isBlank || command.mail != nil && record.mailAddress != nil
-            return isSaid && holds(.silenceSolves) ? [comment(noReplyRule.farewell)] : []
+            return [comment(facts.service[record.queue]?.noReply.reminder ?? "")]
         // The customer's text is a public comment, like their other messages.
         case .rejectSolution(let words), .acceptSolution(let words):
             return words.isBlank ? [] : [comment(words)]
@@ -178,7 +173,7 @@ extension CommandContext {
         case .create, .assign, .accept, .decline, .assignToMe, .takeBack, .park,
             .waitForExternal, .resume, .reopen,
             .transferToQueue, .transferToAgent, .reassign, .delete, .closeByTimer, .archive,
-            .markSpam, .restore, .withdraw, .thanks:
+            .markSpam, .restore, .withdraw, .thanks, .noAnswer:
             return []
         }
     }
@@ -207,7 +202,7 @@ extension CommandContext {
         }
         // An internal title must not reach the customer as the old value. Setting the title, even
         // to the same text, says that the customer may read it.
-        let hidesTitle = record.isTitleInternal || isExchange == true && facts.version >= 5
+        let hidesTitle = record.isTitleInternal || isExchange == true
         if !hidesTitle { compare(FieldName.title, record.title, update.title) }
         compare(FieldName.requester, record.requester.principal.rawValue, requester)
         if hidesTitle { compare(FieldName.title, "", update.title) }
@@ -242,7 +237,7 @@ extension CommandContext {
         // taken for the same person's.
         let isKnownByAddress =
             current.hasPrefix("mailto:") || record.hasUnsignedVisitor && !old.address.isEmpty
-        if facts.version >= 5, update.requesterAddress == "", isKnownByAddress {
+        if update.requesterAddress == "", isKnownByAddress {
             return update.requesterPhone.flatMap { ContactURI.phone($0) }
                 ?? PrincipalID.unverified(update.requesterName ?? old.name).rawValue
         }
@@ -363,22 +358,14 @@ extension CommandContext {
         case (.pending, .waitForExternal(let party, let reason)):
             events.append(.waiting(.external(party: party, reason: reason)))
         case (.pending, _):
-            var keepsOpen = !actor.role.isPerson || facts.version >= 5
-            if case .requestInfo(_, true) = command.action { keepsOpen = true }
-            let solvedFor = noReplyRule.solves && !keepsOpen ? command.reopenWindow : nil
-            events.append(.waiting(.requester, solvedFor: solvedFor))
-        case (.resolved, .thanks) where facts.version < 5:
-            break
+            events.append(.waiting(.requester))
         case (.resolved, _):
-            let window = record.noReply?.solvedFor ?? command.reopenWindow
-            events.append(.resolved(at: at, dueAt: at + window))
+            events.append(.resolved(at: at, dueAt: at + command.reopenWindow))
         default:
             break
         }
         return events
     }
-
-    private var noReplyRule: NoReplyRule { facts.service[record.queue]?.noReply ?? NoReplyRule() }
 
     /// Escalates an AI agent's case to its own queue. Customers escalate nothing, so their
     /// rejection does it in the AI agent's name.

@@ -14,7 +14,6 @@ struct CommandContext {
     /// Whether neither the reply nor the queue asks to keep the case open.
     var asksForPending: Bool {
         command.setsPending && facts.service[record.queue]?.keepsOpen != true
-            || command.queuesWhereCommentPends.contains(record.queue)
     }
 
     func holds(_ condition: Transition.Condition?) -> Bool {
@@ -28,13 +27,12 @@ struct CommandContext {
             } else {
                 false
             }
-        case .silenceSolves: facts.version < 5 && record.noReply?.solvedFor != nil
         case .agentAnswered: hasAgentAnswered
         case .callerWaits: isCallerWaiting
         case .callChangesQueue: callChangesQueue
         case .sourceAwaitsReply: sourceAwaitsReply
         case .aiAgentOwns: record.ownerRole == .aiAgent
-        case .solutionStands: record.answeredSolution != nil
+        case .solutionStands: record.isSolutionAnswered
         case .isUnansweredFollowUp:
             record.firstResponseAt == nil && !record.hasAIAnswer
                 && record.links.contains { $0.kind == .followUpOf }
@@ -50,8 +48,6 @@ struct CommandContext {
                 return
             }
             guard !message.text.isBlank else { throw .missing(field: TextField.text.rawValue) }
-        case .carriedBeforeVersion5(let field):
-            if facts.version < 5 { try check(.carries(field)) }
         case .carriesMessageOrAnswered:
             guard !record.needsNoMessage else { return }
             try check(.carries(.message))

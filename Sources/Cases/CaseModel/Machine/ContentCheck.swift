@@ -214,7 +214,7 @@ enum ContentCheck {
             )
         }
         try size(interaction.html, "interaction.html", CaseLimits.textBytesMax)
-        try size(interaction.fullText ?? "", "interaction.fullText", CaseLimits.textBytesMax)
+        try size(interaction.fullText, "interaction.fullText", CaseLimits.textBytesMax)
         try pairs(interaction.info, "interaction.info")
         let attachments = interaction.attachments
         try count(attachments.count, "interaction.attachments", CaseLimits.attachmentsMax)

@@ -18,10 +18,6 @@ package struct Transition: Hashable, Sendable {
     package let guards: [Guard]
     /// The transition's side effects.
     package let effects: Effects
-    /// The cluster version that introduced this row.
-    package let since: ClusterVersion
-    /// The cluster version that withdrew this row, if any.
-    package let withdrawn: ClusterVersion?
 
     init(
         _ from: [CaseStatus],
@@ -30,9 +26,7 @@ package struct Transition: Hashable, Sendable {
         to: Destination,
         when: Condition? = nil,
         guards: [Guard] = [],
-        effects: Effects = [],
-        since: ClusterVersion = .first,
-        withdrawn: ClusterVersion? = nil
+        effects: Effects = []
     ) {
         self.from = from
         self.on = on
@@ -41,13 +35,6 @@ package struct Transition: Hashable, Sendable {
         self.when = when
         self.guards = guards
         self.effects = effects
-        self.since = since
-        self.withdrawn = withdrawn
-    }
-
-    /// Whether a cluster of this version follows the row.
-    func applies(in version: ClusterVersion) -> Bool {
-        since <= version && withdrawn.map { version < $0 } ?? true
     }
 
     /// The status that a transition leads to.
@@ -70,17 +57,14 @@ package struct Transition: Hashable, Sendable {
 
     /// A condition that decides which transition applies when an action has several.
     package enum Condition: Hashable, Sendable {
-        /// Neither the reply nor the queue asks to keep the case open. Below cluster version 5, the
-        /// queue must ask for pending. In a live chat, the visitor must also have left.
+        /// Neither the reply nor the queue asks to keep the case open. In a live chat, the visitor
+        /// must also have left.
         case replySetsPending
         /// The last chat reply would have made the case pending if the visitor had not seemed to be
         /// there, and neither a message nor a change of status has followed.
         case replyAwaitsPending
         /// A mail could not be delivered, and as a result the customer has received no reply.
         case answerIsMissing
-        /// The customer was told that the case will be resolved unless they reply. Never holds
-        /// from cluster version 5 on.
-        case silenceSolves
         /// The case's owner is an AI agent.
         case aiAgentOwns
         /// The customer sent a message after a solution was proposed, and staff have not replied
@@ -104,8 +88,6 @@ package struct Transition: Hashable, Sendable {
         case carries(TextField)
         /// The comment has non-blank text or an attached mail, chat or call.
         case carriesMessage
-        /// The given text field is not blank. From cluster version 5 on, it is optional.
-        case carriedBeforeVersion5(TextField)
         /// The action must include a message to the customer, unless `CaseRecord.needsNoMessage`.
         case carriesMessageOrAnswered
         /// The agent is available, and is either a supervisor or a member of the case's team. If

@@ -90,20 +90,6 @@ extension CaseRecord {
     /// phoned, and has not just rejected a solution. A caller may have no address to write to.
     package var needsNoMessage: Bool { (isAnswered || calls != nil) && !isRejected }
 
-    /// True if a person should check whether the case is finished. That applies when the customer
-    /// replied to a solution (perhaps just with thanks), got a reply from an AI agent, or did not
-    /// answer a question. Used only below cluster version 5.
-    package var mayBeOver: Bool {
-        let isAnsweredByMachine = ownerRole == .aiAgent && firstResponseAt != nil
-        let isFollowUp = firstResponseAt == nil && links.contains { $0.kind == .followUpOf }
-        return switch status {
-        case .new: answeredSolution != nil || isUnanswered || isFollowUp
-        case .open: answeredSolution != nil || isUnanswered || isAnsweredByMachine
-        case .pending: isAnsweredByMachine
-        default: false
-        }
-    }
-
     /// True if the case's contents are erased, leaving only the audit trail of actors, actions and
     /// times.
     package var isErased: Bool { status == .deleted && deletion == nil }

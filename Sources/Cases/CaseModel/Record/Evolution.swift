@@ -21,21 +21,20 @@ extension CaseRecord {
         by actor: Actor,
         action: ActionName,
         at: Timestamp,
-        service: [QueueID: QueueService] = [:],
-        under rules: ClusterVersion = .newest
+        service: [QueueID: QueueService] = [:]
     ) -> CaseRecord {
         assert(!events.isEmpty, "an accepted command changes something")
         var next = self
         for (number, event) in zip((entryCount + 1)..., events) {
-            next.apply(event, by: actor, action: action, at: at, under: rules)
+            next.apply(event, by: actor, action: action, at: at)
             next.applyToChat(event, number: number, by: actor, at: at)
-            if rules >= 5 { next.applySinceVersion5(event, by: actor, at: at) }
+            next.applyToVisibilityAndWaits(event, by: actor, at: at)
         }
         next.setAssistantTurn(after: events, by: actor, at: at)
-        if rules >= 5 { next.awaitReplyToAIAgent(at: at) }
+        next.awaitReplyToAIAgent(at: at)
         // The customer was not silent if the AI agent was late.
         if action == .noAnswer, awaitsAssistant { next.isUnanswered = false }
-        if rules >= 5 { next.trackAssistance(events, by: actor, action: action) }
+        next.trackAssistance(events, by: actor, action: action)
         next.trackMentions(events, by: actor, action: action, at: at)
         if actor.id == next.owner { next.backSince = nil }
         next.version += 1
@@ -50,7 +49,7 @@ extension CaseRecord {
         next.setNoReplyTimes(service[next.queue])
         if action == .transferToQueue { next.moved = QueueMove(of: self, by: actor.id, at: at) }
         next.setClocks(service[next.queue], at: at)
-        next.dropAlerts(under: rules)
+        next.dropAlerts()
         next.updatedAt = at
         next.entryCount += UInt64(events.count)
         next.assertInvariants()
@@ -61,8 +60,7 @@ extension CaseRecord {
         _ event: CaseEvent,
         by actor: Actor,
         action: ActionName,
-        at: Timestamp,
-        under rules: ClusterVersion
+        at: Timestamp
     ) {
         switch event {
         case .created(let new):
@@ -108,7 +106,7 @@ extension CaseRecord {
             }
         case .commentAdded(let message, let byThirdParty):
             isUnanswered = isUnanswered && actor.role == .system
-            if !byThirdParty { take(message, by: actor.role, action, at: at, under: rules) }
+            if !byThirdParty { take(message, by: actor.role, action, at: at) }
             // Mail from the customer or a human agent updates the Cc list. Automatic mail goes only
             // to the customer and leaves the list unchanged.
             if let mail = message.interaction, mail.channel == .email, !byThirdParty,
@@ -119,7 +117,6 @@ extension CaseRecord {
             let isFromOutside = actor.role == .requester || actor.isCorrespondent
             if actor.role == .requester || byThirdParty { moved?.endWait() }
             if isFromOutside {
-                hasAskedTwice = hasAskedTwice || answers == 0 && status.isLive
                 isRejected = false
                 isForged = message.interaction?.isForged == true
                 // If the customer adds a message when accepting the solution, staff should read it
@@ -144,9 +141,9 @@ extension CaseRecord {
             parkedReason = reason
             dueAt = until
             if until == nil { noReply = NoReplyWait(since: at) }
-        case .waiting(let reason, let solvedFor):
+        case .waiting(let reason):
             pendingReason = reason
-            noReply = NoReplyWait(since: at, solvedFor: solvedFor)
+            noReply = NoReplyWait(since: at)
         case .assignedFrom(let status, let until):
             assignedFrom = status
             dueAt = until
@@ -158,7 +155,7 @@ extension CaseRecord {
             reopenWindow = TimeSpan(milliseconds: closeAt.rawValue - instant.rawValue)
         case .reopened:
             reopenCount += 1
-            answeredSolution = nil
+            isSolutionAnswered = false
         case .fieldChanged(let name, _, let value):
             if actor.role == .requester { moved?.endWait() }
             set(name, to: value)
@@ -211,8 +208,12 @@ extension CaseRecord {
         }
     }
 
-    /// Applies the effects that cluster version 5 added to an event.
-    private mutating func applySinceVersion5(_ event: CaseEvent, by actor: Actor, at: Timestamp) {
+    /// Updates the entries that the customer may read, and whether the customer still waits.
+    private mutating func applyToVisibilityAndWaits(
+        _ event: CaseEvent,
+        by actor: Actor,
+        at: Timestamp
+    ) {
         switch event {
         case .created(let new) where actor.role.isStaff:
             publicAfter = 1
@@ -229,7 +230,6 @@ extension CaseRecord {
             copies = []
             if lastMessage?.isCustomers == true { lastMessage = nil }
         case .fieldChanged(FieldName.title, _, _): isTitleInternal = false
-        case .resolved: closesNotBefore = nil
         case .commentAdded, .noteAdded, .interactionAttached:
             guard channel == .chat, let chat = event.interaction, chat.channel == .chat else {
                 return
@@ -256,10 +256,9 @@ extension CaseRecord {
         _ message: CaseMessage,
         by role: Role,
         _ action: ActionName,
-        at: Timestamp,
-        under rules: ClusterVersion
+        at: Timestamp
     ) {
-        if role == .aiAgent, rules >= 5 {
+        if role == .aiAgent {
             draftEntry = 0
             if !message.offersTitles { (hasAIAnswer, waitsSince) = (true, nil) }
         } else if role.isStaff {
@@ -307,7 +306,7 @@ extension CaseRecord {
     mutating func setCloseTime() {
         guard statusOutsideTrash == .resolved, let resolvedAt, let reopenWindow else { return }
         let end = max(resolvedAt, lastWordAt ?? resolvedAt) + reopenWindow
-        dueAt = isReplyUnderway ? nil : max(end, closesNotBefore ?? end)
+        dueAt = isReplyUnderway ? nil : end
     }
 
     private mutating func begin(_ new: NewCase) {
@@ -379,26 +378,15 @@ extension CaseRecord {
         // Clear the resolution only if the case is active again. Ended cases keep `resolvedAt` for
         // the statistics.
         if to.isLive {
-            if action == .comment || action == .receiveMerge, let resolvedAt, let reopenWindow {
-                answeredSolution = AnsweredSolution(
-                    at: resolvedAt,
-                    reopenWindow: reopenWindow,
-                    after: solutionAfter
-                )
+            if action == .comment || action == .receiveMerge, resolvedAt != nil {
+                isSolutionAnswered = true
             }
-            closesNotBefore = nil
             resolvedAt = nil
             closedAt = nil
             reopenWindow = nil
             solutionAfter = 0
         } else {
-            if action == .thanks, let answered = answeredSolution {
-                resolvedAt = answered.at
-                reopenWindow = answered.reopenWindow
-                solutionAfter = answered.after
-                closesNotBefore = at + CaseLimits.thankYouTime
-            }
-            answeredSolution = nil
+            isSolutionAnswered = false
             draftEntry = 0
         }
         if action == .takeBack, let move { undo(move) }
@@ -464,7 +452,7 @@ extension CaseRecord {
         isUnread = false
         deletion = nil
         spam?.source = ""
-        answeredSolution = nil
+        isSolutionAnswered = false
         alerts = []
         moved = nil
         assignedFrom = nil

@@ -29,7 +29,7 @@ extension CaseEvent {
             return byThirdParty
                 ? nil
                 : .commentAdded(message.redactedForRequester(), byThirdParty: byThirdParty)
-        case .waiting(.external, _):
+        case .waiting(.external):
             return .waiting(.external(party: "", reason: ""))
         case .fieldChanged(let name, _, _):
             // Hide changes to internal fields. Also hide changes to the requester fields, because

@@ -60,10 +60,6 @@ package enum CaseLimits {
     package static let saltBytes = 16
     /// How long a case stays in the bin before it is erased. A month is enough to notice a mistake.
     package static let trashTime = TimeSpan.days(30)
-    /// How long a case stays resolved, at minimum, after the customer's thank-you message. It does
-    /// not close sooner, because the customer may have more to add. From cluster version 5 on, the
-    /// whole reopen window starts again instead.
-    package static let thankYouTime = TimeSpan.days(1)
     /// How long an agent can undo moving a case to another queue. A wrong click is noticed within
     /// minutes.
     package static let takeBackTime = TimeSpan.seconds(600)

@@ -51,27 +51,10 @@ extension CaseStatistics {
         if rating >= Self.satisfiedRatingMin { satisfied += 1 } else { dissatisfied += 1 }
     }
 
-    /// The same statistics in the form that cluster version 4 writes.
-    package var inVersion4: CaseStatistics {
-        var old = self
-        (old.firstAnswer, old.solution) = (firstAnswer.inVersion4, solution.inVersion4)
-        (old.satisfied, old.dissatisfied, old.arrivals) = (0, 0, [])
-        return old
-    }
-
     /// Sets `arrivals` in the row of one quarter, which does not store them.
     package mutating func addArrivals(quarter: Int64) {
         guard created != 0 else { return }
         arrivals = [Histogram.item(bucket: quarter % StatisticsKey.quartersOfWeek, count: created)]
-    }
-
-    /// Tells the ratings apart in a stored row of version 4, which has only their sum. The result
-    /// is exact for one rating, as most rows have, and else an estimate.
-    package mutating func splitOldRatings() {
-        guard surveys > 0, satisfied == 0, dissatisfied == 0 else { return }
-        let neutral = surveys * UInt64(Self.satisfiedRatingMin - 1)
-        satisfied = min(surveys, ratings - min(ratings, neutral))
-        dissatisfied = surveys - satisfied
     }
 }
 

@@ -6,16 +6,9 @@ import Primitives
 
 extension CaseStep {
     /// Returns how this command changes the statistics. `before` is the case before the command.
-    package func statistics(
-        after before: CaseRecord?,
-        by actor: Actor,
-        under rules: ClusterVersion = .newest
-    ) -> [StatisticsKey: CaseStatistics] {
+    package func statistics(after before: CaseRecord?) -> [StatisticsKey: CaseStatistics] {
         // A sample leaves no trace in the statistics, which erasing it would not correct.
         if record.isSample { return [:] }
-        if record.milestones.isEmpty, before?.milestones.isEmpty ?? true {
-            return statisticsOfVersion4(after: before, by: actor, under: rules)
-        }
         if audit.action == .comment, audit.before == nil, events.count == 1,
             record.milestones == before?.milestones
         {
@@ -42,7 +35,10 @@ extension CaseStep {
     }
 
     /// Counts the case's move between backlogs. A past backlog stays as it was.
-    func countBacklog(after before: CaseRecord?, in found: inout [StatisticsKey: CaseStatistics]) {
+    private func countBacklog(
+        after before: CaseRecord?,
+        in found: inout [StatisticsKey: CaseStatistics]
+    ) {
         guard !record.isInSameBacklog(as: before) else { return }
         for (record, change) in [(before, Int64(-1)), (record, 1)] {
             guard let record, record.status.isLive else { continue }

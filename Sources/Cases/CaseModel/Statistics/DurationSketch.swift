@@ -60,25 +60,11 @@ extension DurationSketch {
         return (number % steps + steps) << shift + (UInt64(1) << shift) / 2
     }
 
-    private var histogram: Histogram {
-        guard !classes.isEmpty else { return buckets }
-        return classes.map { Histogram.item(bucket: Int64($0.number), count: Int64($0.count)) }
-    }
-
-    /// The same durations in the form that cluster version 4 writes.
-    var inVersion4: DurationSketch {
-        let classes = histogram.bucketCounts.map {
-            SizeClass(number: UInt64($0.bucket), count: UInt64(clamping: $0.count))
-        }
-        return DurationSketch(count: count, sum: sum, classes: classes)
-    }
-
     /// Adds the durations of `other`, multiplied by `times`. Pass -1 to subtract.
     package mutating func add(_ other: DurationSketch, times: Int64 = 1) {
-        if !classes.isEmpty { (buckets, classes) = (histogram, []) }
         count &+= other.count &* UInt64(bitPattern: times)
         sum &+= other.sum &* UInt64(bitPattern: times)
-        buckets.addCounts(other.histogram, times: times)
+        buckets.addCounts(other.buckets, times: times)
     }
 
     /// The average duration, or nil if no durations were recorded.
@@ -92,7 +78,7 @@ extension DurationSketch {
         guard count > 0 else { return nil }
         let rank = max(1, (count * percent + 99) / 100)
         var seen: UInt64 = 0
-        for (bucket, count) in histogram.bucketCounts {
+        for (bucket, count) in buckets.bucketCounts {
             seen += UInt64(clamping: count)
             if seen >= rank { return TimeSpan(milliseconds: Int64(Self.value(of: UInt64(bucket)))) }
         }

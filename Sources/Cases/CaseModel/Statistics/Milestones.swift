@@ -94,7 +94,7 @@ extension CaseRecord {
     /// Withdraws a resolution that no longer stands. Returns true if the command is a new one.
     private mutating func recordResolution(since before: CaseRecord, _ action: ActionName) -> Bool {
         // A customer's reply may be only a thank-you, so the resolution stands until staff answer.
-        let isUndone = status.isLive && (answeredSolution == nil || answers > before.answers)
+        let isUndone = status.isLive && (!isSolutionAnswered || answers > before.answers)
         if isUndone || reopenCount > before.reopenCount {
             withdraw(.resolved)
             if milestones[.resolutionTarget]?.value == 1 { withdraw(.resolutionTarget) }

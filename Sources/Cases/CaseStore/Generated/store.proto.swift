@@ -38,13 +38,6 @@ package enum CaseSort: UInt8, ProtoEnumeration {
         case .work: "work"
         }
     }
-
-    package var versionNeeded: ClusterVersion {
-        switch self {
-        case .work: 5
-        default: .first
-        }
-    }
 }
 
 /// The filter and sort order of a case list.
@@ -62,7 +55,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var tag: String?
         internal var isUnread: Bool
         internal var words: CaseWords?
-        internal var mayBeOver: Bool
         internal var updatedSince: Timestamp?
         internal var includesOthers: Bool
         internal var sort: CaseSort
@@ -84,7 +76,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             tag: String? = nil,
             isUnread: Bool = false,
             words: CaseWords? = nil,
-            mayBeOver: Bool = false,
             updatedSince: Timestamp? = nil,
             includesOthers: Bool = false,
             sort: CaseSort = CaseSort.created,
@@ -105,7 +96,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.tag = tag
             self.isUnread = isUnread
             self.words = words
-            self.mayBeOver = mayBeOver
             self.updatedSince = updatedSince
             self.includesOthers = includesOthers
             self.sort = sort
@@ -123,7 +113,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(16, self.sort)
             writer.plain(15, self.includesOthers)
             writer.optional(14, self.updatedSince)
-            writer.plain(13, self.mayBeOver)
             writer.optional(12, self.words)
             writer.plain(11, self.isUnread)
             writer.optional(10, self.tag)
@@ -151,7 +140,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.tag = try reader.optional(10)
             self.isUnread = try reader.plain(11)
             self.words = try reader.optional(12)
-            self.mayBeOver = try reader.plain(13)
             self.updatedSince = try reader.optional(14)
             self.includesOthers = try reader.plain(15)
             self.sort = try reader.plain(16)
@@ -174,7 +162,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.tag.hasSameBytes(as: right.tag) else { return false }
             guard left.isUnread == right.isUnread else { return false }
             guard left.words == right.words else { return false }
-            guard left.mayBeOver == right.mayBeOver else { return false }
             guard left.updatedSince == right.updatedSince else { return false }
             guard left.includesOthers == right.includesOthers else { return false }
             guard left.sort == right.sort else { return false }
@@ -183,15 +170,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isInCall == right.isInCall else { return false }
             guard left.mentioned == right.mentioned else { return false }
             return true
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.scope { needed = max(needed, item.versionNeeded) }
-            needed = max(needed, self.sort.versionNeeded)
-            if !self.isInCall.isProtoDefault { needed = max(needed, 5) }
-            if self.mentioned != nil { needed = max(needed, 5) }
-            return needed
         }
     }
 
@@ -259,11 +237,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.words }
         _modify { Box.makeUnique(&box); yield &box.value.words }
     }
-    /// Matches only cases whose customer may need no further help. See `CaseRecord.mayBeOver`.
-    package var mayBeOver: Bool {
-        get { box.value.mayBeOver }
-        _modify { Box.makeUnique(&box); yield &box.value.mayBeOver }
-    }
     /// Matches only cases changed at or after this time.
     package var updatedSince: Timestamp? {
         get { box.value.updatedSince }
@@ -313,7 +286,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         tag: String? = nil,
         isUnread: Bool = false,
         words: CaseWords? = nil,
-        mayBeOver: Bool = false,
         updatedSince: Timestamp? = nil,
         includesOthers: Bool = false,
         sort: CaseSort = CaseSort.created,
@@ -322,7 +294,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isInCall: Bool = false,
         mentioned: PrincipalID? = nil
     ) {
-        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, mayBeOver: mayBeOver, updatedSince: updatedSince, includesOthers: includesOthers, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned))
+        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, updatedSince: updatedSince, includesOthers: includesOthers, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -330,7 +302,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// A case's position in a sorted list. It is used in page tokens and to merge the results of several
@@ -381,12 +352,6 @@ package struct CasePage: Hashable, Sendable, ProtoMessage {
         self.records = try reader.repeated(1)
         self.next = try reader.optional(2)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.records { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
 }
 
 /// The state of an idempotency key.
@@ -436,19 +401,6 @@ package enum KeyLookup: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         default: throw reader.unexpected
         }
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .unknown:
-            break
-        case .remembered(let value2):
-            needed = max(needed, value2.versionNeeded)
-        case .otherContent:
-            break
-        }
-        return needed
     }
 }
 
@@ -539,14 +491,6 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
         self.after = try reader.plain(12)
         self.dueAt = try reader.optional(13)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.action.versionNeeded)
-        if let item = self.before { needed = max(needed, item.versionNeeded) }
-        needed = max(needed, self.after.versionNeeded)
-        return needed
-    }
 }
 
 /// A page of the feed, or the reason why it cannot be read.
@@ -606,19 +550,6 @@ package enum FeedPage: Hashable, Sendable, ProtoMessage {
         default: throw reader.unexpected
         }
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        switch self {
-        case .items(let value1):
-            for item in value1 { needed = max(needed, item.versionNeeded) }
-        case .tooOld(_):
-            break
-        case .ahead(_):
-            break
-        }
-        return needed
-    }
 }
 
 /// Selects statistics and the dimensions to group them by.
@@ -647,27 +578,19 @@ package struct StatisticsQuery: Hashable, Sendable, ProtoMessage {
             case .tag: "tag"
             }
         }
-
-        package var versionNeeded: ClusterVersion {
-            switch self {
-            case .tag: 5
-            default: .first
-            }
-        }
     }
 
     /// The start of each period in ascending order, followed by the end of the last period. The unit
     /// is quarter hours since 1970.
     package var bounds: [Int64]
     package var parts: [StatisticsQuery.Part]
-    /// The values that a row must have; `period` is ignored. Always set from cluster version 5 on.
-    /// Without it, the result has the form of version 4.
-    package var filter: StatisticsGroup?
+    /// The values that a row must have; `period` is ignored.
+    package var filter: StatisticsGroup
 
     package init(
         bounds: [Int64] = [],
         parts: [StatisticsQuery.Part] = [],
-        filter: StatisticsGroup? = nil
+        filter: StatisticsGroup = StatisticsGroup()
     ) {
         self.bounds = bounds
         self.parts = parts
@@ -675,7 +598,7 @@ package struct StatisticsQuery: Hashable, Sendable, ProtoMessage {
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(3, self.filter)
+        writer.plain(3, self.filter)
         writer.repeated(2, self.parts)
         writer.repeated(1, self.bounds)
     }
@@ -683,15 +606,7 @@ package struct StatisticsQuery: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.bounds = try reader.repeated(1)
         self.parts = try reader.repeated(2)
-        self.filter = try reader.optional(3)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.parts { needed = max(needed, item.versionNeeded) }
-        if self.filter != nil { needed = max(needed, 5) }
-        if let item = self.filter { needed = max(needed, item.versionNeeded) }
-        return needed
+        self.filter = try reader.plain(3)
     }
 }
 
@@ -753,12 +668,6 @@ package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
         guard left.channel == right.channel else { return false }
         guard left.tag.hasSameBytes(as: right.tag) else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if self.tag != nil { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -951,12 +860,6 @@ package struct StoreDump: Hashable, Sendable, ProtoMessage {
         guard left.indexes.hasSameBytes(as: right.indexes) else { return false }
         guard left.chunkKeys.hasSameBytes(as: right.chunkKeys) else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.chunkKeys.isEmpty { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -1232,13 +1135,6 @@ package struct TextQuery: Hashable, Sendable, ProtoMessage {
         guard left.isUnassigned == right.isUnassigned else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.filter.versionNeeded)
-        if !self.limit.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// One shard's page of a full-text search.
@@ -1279,12 +1175,6 @@ package struct TextPage: Hashable, Sendable, ProtoMessage {
         self.rebuiltSince = try reader.optional(3)
         self.behindSince = try reader.optional(4)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.records { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
 }
 
 /// The one field of an `AuditEntry` that the search index reads from every change.
@@ -1303,11 +1193,5 @@ package struct AuditAction: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.action = try reader.plain(7)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.action.versionNeeded)
-        return needed
     }
 }

@@ -2,7 +2,7 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// Reads customer profiles. A shard below cluster version 5 has none.
+/// Reads customer profiles.
 extension ShardReader {
     /// The maximum number of profiles that one search examines in a shard.
     private static let candidatesMax = 1_000
@@ -12,12 +12,11 @@ extension ShardReader {
     private var table: ProfileTable { ProfileTable(sql: sql) }
 
     package func profile(_ id: CaseID) throws(StoreError) -> ProfileRecord? {
-        try version() >= 5 ? table.load(id) : nil
+        try table.load(id)
     }
 
     /// Returns the profiles that have any of the identities, oldest first.
     package func profiles(of identities: [PrincipalID]) throws(StoreError) -> [ProfileRecord] {
-        guard try version() >= 5 else { return [] }
         var ids: Set<CaseID> = []
         for identity in identities { ids.formUnion(try table.holders(of: identity)) }
         var found: [ProfileRecord] = []
@@ -32,7 +31,6 @@ extension ShardReader {
     /// miss a profile if all its words are very common.
     package func profiles(matching text: String, limit: Int) throws(StoreError) -> [ProfileRecord] {
         let terms = ProfileWords.words(in: text)
-        guard try version() >= 5 else { return [] }
         // No UTF-8 text has the byte 0xFF.
         let rarest = try rarest(of: terms, upTo: 0xFF)
         var (found, seen) = ([ProfileRecord](), Set<CaseID>())
@@ -49,7 +47,6 @@ extension ShardReader {
     /// Returns up to `limit` profiles whose notes have all the words of `text`, as whole words.
     package func profiles(noting text: String, limit: Int) throws(StoreError) -> [ProfileRecord] {
         let terms = ProfileWords.noteWords(in: text)
-        guard try version() >= 5 else { return [] }
         let select = "SELECT 1 FROM profile_words WHERE word = ? AND profile = ?"
         var found: [ProfileRecord] = []
         candidates: for id in try rarest(of: terms, upTo: 0) where found.count < limit {
@@ -78,7 +75,6 @@ extension ShardReader {
 
     /// Returns the profiles that were erased in `period`.
     package func erasedProfiles(in period: ClosedRange<Timestamp>) throws(StoreError) -> [CaseID] {
-        guard try version() >= 5 else { return [] }
         let select = "SELECT id FROM profiles WHERE erased_at BETWEEN ? AND ?"
         return try sql.all(select, period.lowerBound, period.upperBound) { try $0.caseID(0) }
     }

@@ -94,9 +94,9 @@ extension CaseQuery {
     /// team, or withdrawn by their requester.
     package var isByColumns: Bool { tag == nil && isByIndexes }
 
-    /// Like `isByColumns`, but allows a tag. Tags have an index from cluster version 5 on.
+    /// Like `isByColumns`, but allows a tag, which has an index.
     package var isByIndexes: Bool {
-        words == nil && !mayBeOver && scope?.onlyCase == nil && scope?.role != .requester
+        words == nil && scope?.onlyCase == nil && scope?.role != .requester
     }
 
     /// True if the query names a customer, or a customer asks.

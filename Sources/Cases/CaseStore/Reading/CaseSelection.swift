@@ -277,7 +277,6 @@ struct CaseSelection {
         }
         if case .stage(let stage, _) = part, record.stage != stage { return false }
         if let words = query.words, !words.fit(record) { return false }
-        if query.mayBeOver, !record.mayBeOver { return false }
         guard let tag = query.tag else { return true }
         return record.tags.contains { $0.utf8.elementsEqual(tag.utf8) }
     }

@@ -31,11 +31,9 @@ extension CaseQuery {
     }
 }
 
-/// `isIndexed` is true if the shard has the indexes of cluster version 5. Without them SQLite chooses
-/// the index, and the reader checks tags on the records.
 extension CaseSelection {
     /// Selects one row for each case in the list's order: its record if it matches, or else NULL.
-    /// Nil if a lookup is always faster. Needs the indexes of cluster version 5.
+    /// Nil if a lookup is always faster.
     var walk: ListPlan? {
         guard !query.isNarrow else { return nil }
         let filters = conditions.filter { !$0.isOfOrder } + tagCondition
@@ -50,8 +48,8 @@ extension CaseSelection {
     }
 
     /// Selects the ids of the first matches, in the list's order.
-    func ids(limit: Int, isIndexed: Bool) -> ListPlan {
-        let source = source(isIndexed: isIndexed)
+    func ids(limit: Int) -> ListPlan {
+        let source = source()
         return ListPlan(
             sql: "SELECT id FROM \(source.sql) ORDER BY \(order) LIMIT ?",
             values: source.values + [.integer(Int64(limit))]
@@ -59,15 +57,15 @@ extension CaseSelection {
     }
 
     /// Selects the records of all matches, in no order.
-    func records(isIndexed: Bool) -> ListPlan {
-        let source = source(isIndexed: isIndexed)
+    var records: ListPlan {
+        let source = source()
         let all = "SELECT record FROM \(part.table) WHERE id IN (SELECT id FROM \(source.sql))"
         return ListPlan(sql: all, values: source.values)
     }
 
     /// Counts the matches. Each row has a queue's name, which is empty for the total, and a count.
-    func count(byQueue: Bool, isIndexed: Bool) -> ListPlan {
-        let source = source(isIndexed: isIndexed)
+    func count(byQueue: Bool) -> ListPlan {
+        let source = source()
         return ListPlan(
             sql: byQueue
                 ? "SELECT queue, count(*) FROM \(source.sql) GROUP BY queue"
@@ -77,21 +75,19 @@ extension CaseSelection {
     }
 
     /// True if `admits` accepts every case that a lookup finds.
-    func isExact(isIndexed: Bool) -> Bool {
+    var isExact: Bool {
         let isDoubtful = query.scope?.role == .agent && (rows == .all || rows == .doubtful)
-        return (isIndexed ? query.isByIndexes : query.isByColumns) && !isOfStage && !isDoubtful
+        return query.isByIndexes && !isOfStage && !isDoubtful
     }
 
     /// Returns a lookup's tables and its WHERE clause.
-    private func source(isIndexed: Bool) -> ListPlan {
+    private func source() -> ListPlan {
         let (table, isArchive) = (part.table, part == .archived)
         var terms = conditions
         let tables: String
         if let index = narrowIndex {
             tables = "\(table) \(index)"
-            if isIndexed { terms += tagCondition }
-        } else if !isIndexed {
-            tables = table
+            terms += tagCondition
         } else if query.owner != nil || rows == .ownElsewhere {
             tables = "\(table) INDEXED BY \(table)_owned"
             terms += tagCondition + (isArchive ? [Condition(text: Self.notErased)] : [])

@@ -17,7 +17,7 @@ extension ShardReader {
         limit: Int,
         includeStaff: Bool
     ) throws(StoreError) -> [HistoryEntry] {
-        let after = includeStaff ? after : max(after, try publicAfter(id))
+        let after = includeStaff ? after : max(after, try record(id)?.publicAfter ?? 0)
         let select = try sql.statement(
             """
             SELECT head, names, public, \(includeStaff ? "staff" : "x''") FROM changes
@@ -40,27 +40,6 @@ extension ShardReader {
             ).filter { $0.number > after }
         }
         return Array(found.prefix(Self.page(limit)))
-    }
-
-    /// Returns the number of the last entry that is hidden from the case's present customer; see
-    /// `CaseRecord.publicAfter`. Records from before cluster version 5 do not store that number, so
-    /// it is read from their history.
-    private func publicAfter(_ id: CaseID) throws(StoreError) -> UInt64 {
-        guard let record = try record(id) else { return 0 }
-        guard record.publicAfter == 0 else { return record.publicAfter }
-        let select = try sql.statement(
-            "SELECT head, names FROM changes WHERE case_id = ? ORDER BY last_entry",
-            [id]
-        )
-        defer { select.reset() }
-        var hidden: UInt64 = 0
-        while try select.step() {
-            let (head, names): (AuditEntry, CustomerNames) = try (select.value(0), select.value(1))
-            if head.version == 1, head.role.isStaff { hidden = 1 }
-            if names.former != nil { hidden = head.firstEntry + UInt64(head.entryCount) - 1 }
-            if names.requester == record.requester.principal { break }
-        }
-        return hidden
     }
 
     /// Returns an entry's raw message. Nil if there is none, it was erased, or it is staff-only and

@@ -52,15 +52,14 @@ extension ShardReader {
         limit: Int
     ) throws(StoreError) -> CasePage {
         var pages: [CasePage] = []
-        let isIndexed = try version() >= 5
         for part in parts {
             guard let selection = CaseSelection(query, of: part) else { continue }
             if let words = query.words, query.looksThroughTexts {
                 pages.append(try search(selection, words, limit: limit))
-            } else if isIndexed, let page = try walk(selection, limit: limit) {
+            } else if let page = try walk(selection, limit: limit) {
                 pages.append(page)
             } else {
-                pages.append(try lookUp(selection, limit: limit, isIndexed: isIndexed))
+                pages.append(try lookUp(selection, limit: limit))
             }
         }
         return Self.merge(pages, sort: query.sort, limit: limit)
@@ -105,7 +104,6 @@ extension ShardReader {
         in queues: [QueueID]
     ) throws(StoreError) -> [QueueID: UInt64] {
         guard query.scope.map({ $0.role != .admin }) ?? true else { return [:] }
-        let isIndexed = try version() >= 5
         var parts = query.indexedRows
         var found: [QueueID: UInt64] = [:]
         if query.isTallied {
@@ -116,11 +114,9 @@ extension ShardReader {
             for rows in parts {
                 let selection = CaseSelection(query, in: queues, of: part, rows)
                 guard let selection else { continue }
-                let isExact = selection.isExact(isIndexed: isIndexed)
+                let isExact = selection.isExact
                 let select = try statement(
-                    isExact
-                        ? selection.count(byQueue: !queues.isEmpty, isIndexed: isIndexed)
-                        : selection.records(isIndexed: isIndexed)
+                    isExact ? selection.count(byQueue: !queues.isEmpty) : selection.records
                 )
                 defer { select.reset() }
                 var examined = 0
@@ -173,16 +169,12 @@ extension ShardReader {
     }
 
     /// Reads a page through the index of a filter.
-    private func lookUp(
-        _ whole: CaseSelection,
-        limit: Int,
-        isIndexed: Bool
-    ) throws(StoreError) -> CasePage {
+    private func lookUp(_ whole: CaseSelection, limit: Int) throws(StoreError) -> CasePage {
         var pages: [CasePage] = []
-        for rows in isIndexed && !whole.query.isNarrow ? whole.query.indexedRows : [.all] {
+        for rows in whole.query.isNarrow ? [.all] : whole.query.indexedRows {
             guard let selection = CaseSelection(whole.query, of: whole.part, rows) else { continue }
-            let rowsMax = selection.isExact(isIndexed: isIndexed) ? limit : Self.examinedMax
-            let select = try statement(selection.ids(limit: rowsMax, isIndexed: isIndexed))
+            let rowsMax = selection.isExact ? limit : Self.examinedMax
+            let select = try statement(selection.ids(limit: rowsMax))
             defer { select.reset() }
             let load = "SELECT record FROM \(whole.part.table) WHERE id = ?"
             var page = PageReading(selection, limit: limit, examinedMax: rowsMax)

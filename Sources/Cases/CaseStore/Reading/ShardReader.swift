@@ -20,12 +20,6 @@ package struct ShardReader {
         try StateTable(sql: sql).load()?.state ?? ShardState()
     }
 
-    /// Returns the cluster version whose rules the shard follows. Cheaper than `state()`.
-    package func version() throws(StoreError) -> ClusterVersion {
-        let number = try sql.first("SELECT cluster_version FROM meta") { $0.integer(0) }
-        return number.map { ClusterVersion(rawValue: UInt32(clamping: $0)) } ?? .first
-    }
-
     /// Returns a case in any status, including archived and deleted, or nil if the shard does not
     /// have it.
     package func record(_ id: CaseID) throws(StoreError) -> CaseRecord? {

@@ -1,4 +1,3 @@
-import Primitives
 import ReplicaStore
 
 /// The tables of a shard's file. `Protocol/Specs/store.md` explains each.
@@ -9,7 +8,7 @@ import ReplicaStore
 enum ShardSchema {
     /// "CaSh" in ASCII.
     static let applicationID: Int64 = 0x4361_5368
-    static let version: Int64 = 9
+    static let version: Int64 = 10
 
     static let format = FileFormat(applicationID: applicationID, version: version, schema: sql)
 
@@ -40,152 +39,6 @@ enum ShardSchema {
         queue TEXT NOT NULL, channel INTEGER NOT NULL, priority INTEGER NOT NULL
         """
 
-    /// The schema migrations of each cluster version. They only add to the schema, and never change
-    /// after release.
-    ///
-    /// A shard runs them when it applies the log entry that raises its version. Running them when
-    /// the file is opened would prevent downgrades and make replicas differ.
-    static let migrations: [(version: ClusterVersion, sql: String)] = [
-        // When a queue moves to another team, its cases are updated in batches. Without this index,
-        // each batch would scan all of the shard's cases.
-        (
-            2,
-            """
-            CREATE INDEX cases_of_queue ON cases (queue, team, id)
-                WHERE status BETWEEN 1 AND 7 OR status = 10 AND requester <> ''
-            """
-        ),
-        (
-            3,
-            """
-            CREATE TABLE chunks (
-                file BLOB NOT NULL, number INTEGER NOT NULL, bytes BLOB NOT NULL,
-                UNIQUE (file, number)
-            );
-            CREATE TABLE file_uses (
-                case_id INTEGER NOT NULL, file BLOB NOT NULL, at INTEGER NOT NULL,
-                PRIMARY KEY (case_id, file)
-            ) WITHOUT ROWID;
-            CREATE INDEX file_uses_of_file ON file_uses (file)
-            """
-        ),
-        // Erased cases keep their rows. Without this index, each batch of the nightly erasure would
-        // scan all of them.
-        (
-            4,
-            "CREATE INDEX archived_kept ON archived (closed_at, id) WHERE status = 9 AND closed_at IS NOT NULL"
-        ),
-        (
-            5,
-            """
-            CREATE TABLE uploads (
-                case_id INTEGER NOT NULL, holder BLOB NOT NULL, file BLOB NOT NULL,
-                bytes INTEGER NOT NULL, at INTEGER NOT NULL, customers INTEGER NOT NULL,
-                attached INTEGER NOT NULL,
-                PRIMARY KEY (case_id, holder, file)
-            ) WITHOUT ROWID;
-            CREATE INDEX uploads_unattached ON uploads (file) WHERE attached = 0
-            """
-        ),
-        // Without this index, each page of a work list would sort all live cases.
-        (
-            5,
-            """
-            CREATE INDEX cases_by_urgency ON cases (
-                status, priority <> 4, ifnull(promised_at, 9223372036854775807), priority DESC, id,
-                queue, team, owner, shared, channel
-            ) WHERE status BETWEEN 1 AND 6
-            """
-        ),
-        // Without these, a list with a rare filter would scan all cases. No index of `cases` holds
-        // `updated_at`, so a comment changes none of them. Erased cases are never listed.
-        (
-            5,
-            """
-            CREATE INDEX cases_by_kind ON cases (team, queue, status, channel, priority);
-            CREATE INDEX archived_by_kind ON archived (
-                team, queue, status, channel, priority, updated_at DESC, closed_at
-            ) WHERE requester <> '';
-            CREATE INDEX archived_owned ON archived (
-                owner, status, team, updated_at DESC, closed_at, queue, channel, priority
-            ) WHERE owner IS NOT NULL AND requester <> '';
-            CREATE TABLE cases_tags (
-                \(tagColumns), PRIMARY KEY (tag, status, id DESC)
-            ) WITHOUT ROWID;
-            CREATE TABLE archived_tags (
-                \(tagColumns), updated_at INTEGER NOT NULL, closed_at INTEGER,
-                PRIMARY KEY (tag, status, id DESC)
-            ) WITHOUT ROWID
-            """
-        ),
-        // Each page of the desk asks for the calls in progress, which would scan all timers.
-        (5, "CREATE INDEX timers_of_calls ON timers (case_id) WHERE kind = 13"),
-        (
-            5,
-            """
-            CREATE TABLE profiles (id INTEGER PRIMARY KEY, erased_at INTEGER, record BLOB);
-            CREATE INDEX profiles_erased ON profiles (erased_at) WHERE erased_at IS NOT NULL;
-            CREATE TABLE profile_identities (
-                identity TEXT NOT NULL, profile INTEGER NOT NULL, PRIMARY KEY (identity, profile)
-            ) WITHOUT ROWID;
-            CREATE TABLE profile_words (
-                word BLOB NOT NULL, profile INTEGER NOT NULL, PRIMARY KEY (word, profile)
-            ) WITHOUT ROWID
-            """
-        ),
-        // Backups and the audit chain's check find redactions without reading whole histories.
-        (
-            5,
-            """
-            CREATE TABLE redactions (
-                position INTEGER PRIMARY KEY, at INTEGER NOT NULL, case_id INTEGER NOT NULL,
-                number INTEGER NOT NULL, attachment INTEGER NOT NULL, written_at INTEGER NOT NULL
-            );
-            CREATE INDEX redactions_of_case ON redactions (case_id)
-            """
-        ),
-        // Each page of the desk counts its reader's mentions.
-        (
-            5,
-            """
-            CREATE TABLE mentions (
-                principal TEXT NOT NULL, case_id INTEGER NOT NULL, PRIMARY KEY (principal, case_id)
-            ) WITHOUT ROWID
-            """
-        ),
-        // The reports on the AI agent would otherwise read every case of their period.
-        (
-            5,
-            """
-            CREATE TABLE assisted (
-                kind INTEGER NOT NULL, name TEXT NOT NULL, id INTEGER NOT NULL,
-                PRIMARY KEY (kind, name, id)
-            ) WITHOUT ROWID;
-            CREATE TABLE assisted_counts (
-                day INTEGER NOT NULL, kind INTEGER NOT NULL, name TEXT NOT NULL,
-                count INTEGER NOT NULL, PRIMARY KEY (day, kind, name)
-            ) WITHOUT ROWID
-            """
-        ),
-        // A year's report would otherwise read about one row for each event.
-        (
-            5,
-            """
-            CREATE TABLE figure_sums (
-                dimensions INTEGER NOT NULL, span INTEGER NOT NULL, quarter INTEGER NOT NULL,
-                queue TEXT NOT NULL, team TEXT NOT NULL, agent TEXT NOT NULL,
-                channel INTEGER NOT NULL, tag TEXT NOT NULL, figures BLOB NOT NULL,
-                PRIMARY KEY (dimensions, span, quarter, queue, team, agent, channel, tag)
-            ) WITHOUT ROWID;
-            CREATE TABLE figure_marks (
-                id INTEGER PRIMARY KEY CHECK (id = 1), kept_from INTEGER NOT NULL,
-                summed_until INTEGER NOT NULL
-            )
-            """
-        ),
-    ]
-
-    /// The tables of the first version.
     static let sql = """
         CREATE TABLE meta (
             id INTEGER PRIMARY KEY CHECK (id = 1),
@@ -266,15 +119,6 @@ enum ShardSchema {
             version INTEGER NOT NULL,
             queues BLOB NOT NULL
         );
-        CREATE TABLE figures (
-            quarter INTEGER NOT NULL,
-            queue TEXT NOT NULL,
-            team TEXT NOT NULL,
-            agent TEXT NOT NULL,
-            channel INTEGER NOT NULL,
-            figures BLOB NOT NULL,
-            PRIMARY KEY (quarter, queue, team, agent, channel)
-        ) WITHOUT ROWID;
         CREATE TABLE archived (\(caseColumns));
         CREATE INDEX archived_unread ON archived (owner, id) WHERE unread = 1;
         CREATE INDEX archived_updated ON archived (updated_at, id);
@@ -329,6 +173,91 @@ enum ShardSchema {
         CREATE TABLE gone (
             principal TEXT PRIMARY KEY
         ) WITHOUT ROWID;
+        -- When a queue moves to another team, its cases are updated in batches. Without this index,
+        -- each batch would scan all of the shard's cases.
+        CREATE INDEX cases_of_queue ON cases (queue, team, id)
+            WHERE status BETWEEN 1 AND 7 OR status = 10 AND requester <> '';
+        CREATE TABLE chunks (
+            file BLOB NOT NULL, number INTEGER NOT NULL, bytes BLOB NOT NULL,
+            UNIQUE (file, number)
+        );
+        CREATE TABLE file_uses (
+            case_id INTEGER NOT NULL, file BLOB NOT NULL, at INTEGER NOT NULL,
+            PRIMARY KEY (case_id, file)
+        ) WITHOUT ROWID;
+        CREATE INDEX file_uses_of_file ON file_uses (file);
+        -- Erased cases keep their rows. Without this index, each batch of the nightly erasure would
+        -- scan all of them.
+        CREATE INDEX archived_kept ON archived (closed_at, id)
+            WHERE status = 9 AND closed_at IS NOT NULL;
+        CREATE TABLE uploads (
+            case_id INTEGER NOT NULL, holder BLOB NOT NULL, file BLOB NOT NULL,
+            bytes INTEGER NOT NULL, at INTEGER NOT NULL, customers INTEGER NOT NULL,
+            attached INTEGER NOT NULL,
+            PRIMARY KEY (case_id, holder, file)
+        ) WITHOUT ROWID;
+        CREATE INDEX uploads_unattached ON uploads (file) WHERE attached = 0;
+        -- Without this index, each page of a work list would sort all live cases.
+        CREATE INDEX cases_by_urgency ON cases (
+            status, priority <> 4, ifnull(promised_at, 9223372036854775807), priority DESC, id,
+            queue, team, owner, shared, channel
+        ) WHERE status BETWEEN 1 AND 6;
+        -- Without these, a list with a rare filter would scan all cases. No index of cases holds
+        -- updated_at, so a comment changes none of them. Erased cases are never listed.
+        CREATE INDEX cases_by_kind ON cases (team, queue, status, channel, priority);
+        CREATE INDEX archived_by_kind ON archived (
+            team, queue, status, channel, priority, updated_at DESC, closed_at
+        ) WHERE requester <> '';
+        CREATE INDEX archived_owned ON archived (
+            owner, status, team, updated_at DESC, closed_at, queue, channel, priority
+        ) WHERE owner IS NOT NULL AND requester <> '';
+        CREATE TABLE cases_tags (
+            \(tagColumns), PRIMARY KEY (tag, status, id DESC)
+        ) WITHOUT ROWID;
+        CREATE TABLE archived_tags (
+            \(tagColumns), updated_at INTEGER NOT NULL, closed_at INTEGER,
+            PRIMARY KEY (tag, status, id DESC)
+        ) WITHOUT ROWID;
+        -- Each page of the desk asks for the calls in progress, which would scan all timers.
+        CREATE INDEX timers_of_calls ON timers (case_id) WHERE kind = 13;
+        CREATE TABLE profiles (id INTEGER PRIMARY KEY, erased_at INTEGER, record BLOB);
+        CREATE INDEX profiles_erased ON profiles (erased_at) WHERE erased_at IS NOT NULL;
+        CREATE TABLE profile_identities (
+            identity TEXT NOT NULL, profile INTEGER NOT NULL, PRIMARY KEY (identity, profile)
+        ) WITHOUT ROWID;
+        CREATE TABLE profile_words (
+            word BLOB NOT NULL, profile INTEGER NOT NULL, PRIMARY KEY (word, profile)
+        ) WITHOUT ROWID;
+        -- Backups and the audit chain's check find redactions without reading whole histories.
+        CREATE TABLE redactions (
+            position INTEGER PRIMARY KEY, at INTEGER NOT NULL, case_id INTEGER NOT NULL,
+            number INTEGER NOT NULL, attachment INTEGER NOT NULL, written_at INTEGER NOT NULL
+        );
+        CREATE INDEX redactions_of_case ON redactions (case_id);
+        -- Each page of the desk counts its reader's mentions.
+        CREATE TABLE mentions (
+            principal TEXT NOT NULL, case_id INTEGER NOT NULL, PRIMARY KEY (principal, case_id)
+        ) WITHOUT ROWID;
+        -- The reports on the AI agent would otherwise read every case of their period.
+        CREATE TABLE assisted (
+            kind INTEGER NOT NULL, name TEXT NOT NULL, id INTEGER NOT NULL,
+            PRIMARY KEY (kind, name, id)
+        ) WITHOUT ROWID;
+        CREATE TABLE assisted_counts (
+            day INTEGER NOT NULL, kind INTEGER NOT NULL, name TEXT NOT NULL,
+            count INTEGER NOT NULL, PRIMARY KEY (day, kind, name)
+        ) WITHOUT ROWID;
+        -- Without the sums over longer spans, a year's report would read about one row for each event.
+        CREATE TABLE figures (
+            dimensions INTEGER NOT NULL, span INTEGER NOT NULL, quarter INTEGER NOT NULL,
+            queue TEXT NOT NULL, team TEXT NOT NULL, agent TEXT NOT NULL,
+            channel INTEGER NOT NULL, tag TEXT NOT NULL, figures BLOB NOT NULL,
+            PRIMARY KEY (dimensions, span, quarter, queue, team, agent, channel, tag)
+        ) WITHOUT ROWID;
+        CREATE TABLE figure_marks (
+            id INTEGER PRIMARY KEY CHECK (id = 1), kept_from INTEGER NOT NULL,
+            summed_until INTEGER NOT NULL
+        );
         """
 
     /// The tables in the order in which a checksum visits them, each with the key that orders its rows.
@@ -339,7 +268,6 @@ enum ShardSchema {
         ("timers", "at, case_id, kind"), ("deliveries", "case_id, number, copy"),
         ("automatic", "address"), ("refused", "seq"), ("tallies", "queue, team, status"),
         ("service", "id"),
-        ("figures", "quarter, queue, team, agent, channel"),
         ("cases_tags", "tag, status, id DESC"), ("archived_tags", "tag, status, id DESC"),
         ("chunks", "file, number"), ("file_uses", "case_id, file"),
         ("uploads", "case_id, holder, file"),
@@ -348,7 +276,7 @@ enum ShardSchema {
         ("mentions", "principal, case_id"),
         ("redactions", "position"),
         ("assisted", "kind, name, id"), ("assisted_counts", "day, kind, name"),
-        ("figure_sums", "dimensions, span, quarter, queue, team, agent, channel, tag"),
+        ("figures", "dimensions, span, quarter, queue, team, agent, channel, tag"),
         ("figure_marks", "id"),
     ]
 }

@@ -18,10 +18,7 @@ struct ReplicaChecksum {
         tables: [(name: String, key: String)]
     ) throws(StoreError) -> SHA256Digest {
         var checksum = ReplicaChecksum()
-        // A store of an older version lacks the tables of later migrations.
-        for table in tables where try translating({ try db.tableExists(table.name) }) {
-            try checksum.add(table.name, orderedBy: table.key, in: db)
-        }
+        for table in tables { try checksum.add(table.name, orderedBy: table.key, in: db) }
         checksum.flush()
         return checksum.digest
     }

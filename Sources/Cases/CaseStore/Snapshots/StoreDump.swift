@@ -47,9 +47,7 @@ extension StoreDump {
                     indexes.append(sql)
                 }
             }
-            if try db.tableExists(Self.chunks),
-                try Int.fetchOne(db, sql: "SELECT cluster_version FROM meta") ?? 0 >= 5
-            {
+            if try db.tableExists(Self.chunks) {
                 chunkKeys = try Self.blocks(of: Self.chunks, columns: "file, number, x''", db, save)
             }
         }
@@ -103,7 +101,7 @@ extension StoreDump {
                 try Self.create(table.sql, db)
                 var isComplete = true
                 for name in table.blocks {
-                    let block = try fetch(name, table.name == Self.chunks && !chunkKeys.isEmpty)
+                    let block = try fetch(name, table.name == Self.chunks)
                     isComplete = isComplete && block != nil
                     try Self.run("INSERT", block, into: table.name, db)
                 }

@@ -6,7 +6,7 @@ import ReplicaStore
 /// sums. A later change to such a row, as when a case is reopened, is made to its sums too.
 extension ShardWriter {
     /// The number of rows that one log entry adds to the sums, apart from those of its last quarter.
-    /// It spreads the work after an upgrade over many entries.
+    /// It spreads the work of a busy hour over several entries.
     private static let summedRowsMax = 500
 
     private typealias Sums = [[StatisticsKey: CaseStatistics]]
@@ -23,15 +23,15 @@ extension ShardWriter {
 
     private static func write(
         _ rows: [StatisticsKey: CaseStatistics],
-        _ marks: StatisticsMarks?,
+        _ marks: StatisticsMarks,
         to table: StatisticsTable
     ) throws(StoreError) {
         var sums = Sums(repeating: [:], count: StatisticsLevel.sums.count)
         for (key, more) in rows.sorted(by: { $0.key < $1.key }) {
-            if let marks, key.quarter < marks.keptFrom { continue }
+            if key.quarter < marks.keptFrom { continue }
             let level: StatisticsLevel = key.tag.isEmpty ? .quarters : .quartersOfTags
-            try table.add(more, key, at: level, inVersion4: marks == nil)
-            guard let marks, key.quarter < marks.summedUntil else { continue }
+            try table.add(more, key, at: level)
+            guard key.quarter < marks.summedUntil else { continue }
             var complete = more
             complete.addArrivals(quarter: key.quarter)
             Self.add(complete, key, to: &sums)
@@ -43,20 +43,21 @@ extension ShardWriter {
     func hourToSum(at time: Timestamp) -> Int64? {
         let quarter = time.rawValue / StatisticsKey.quarterMilliseconds
         let hour = quarter - quarter % StatisticsLevel.hour
-        return memory.statisticsMarks?.summedUntil ?? .max < hour ? hour : nil
+        return memory.statisticsMarks.summedUntil < hour ? hour : nil
     }
 
     /// Adds finished hours to the sums. It runs once per log entry and uses the log's timestamps, so
     /// all replicas have the same sums however they batch the entries.
     func sumStatistics() throws(StoreError) {
-        guard let hour = hourToSum(at: memory.state.shardTime), var marks = memory.statisticsMarks
-        else { return }
+        guard let hour = hourToSum(at: memory.state.shardTime) else { return }
+        var marks = memory.statisticsMarks
         try writeStatistics()
         let select = """
-            SELECT quarter FROM figures WHERE quarter >= ? AND quarter < ?
+            SELECT quarter FROM figures WHERE dimensions = ? AND span = 1 AND quarter >= ? AND quarter < ?
             ORDER BY quarter LIMIT 1 OFFSET ?
             """
-        let last = try sql.first(select, marks.summedUntil, hour, Self.summedRowsMax) {
+        let finest = StatisticsLevel.quarters.dimensions.rawValue
+        let last = try sql.first(select, finest, marks.summedUntil, hour, Self.summedRowsMax) {
             $0.integer(0)
         }
         let quarters = marks.summedUntil...(last ?? hour - 1)
@@ -79,19 +80,14 @@ extension ShardWriter {
 
     /// Removes statistics that are too old to be queried.
     func removeStatistics(before quarter: Int64) throws(StoreError) {
-        var end = quarter
-        if var marks = memory.statisticsMarks {
-            // Sums go whole, so that each equals its quarters.
-            end -= end % StatisticsLevel.spanMax
-            marks.keptFrom = max(marks.keptFrom, end)
-            try marks.save(sql)
-            memory.statisticsMarks = marks
-            let delete = "DELETE FROM figure_sums WHERE dimensions = ? AND span = ? AND quarter < ?"
-            for level in StatisticsLevel.sums + [.quartersOfTags] {
-                try sql.run(delete, level.dimensions.rawValue, level.span, end)
-            }
+        // Sums go whole, so that each equals its quarters.
+        let end = quarter - quarter % StatisticsLevel.spanMax
+        memory.statisticsMarks.keptFrom = max(memory.statisticsMarks.keptFrom, end)
+        try memory.statisticsMarks.save(sql)
+        let delete = "DELETE FROM figures WHERE dimensions = ? AND span = ? AND quarter < ?"
+        for level in StatisticsLevel.sums + [.quarters, .quartersOfTags] {
+            try sql.run(delete, level.dimensions.rawValue, level.span, end)
         }
-        try sql.run("DELETE FROM figures WHERE quarter < ?", end)
     }
 
     private static func add(_ more: CaseStatistics, _ key: StatisticsKey, to sums: inout Sums) {

@@ -15,7 +15,7 @@ struct StatisticsDimensions: OptionSet, Hashable {
 extension StatisticsDimensions {
     /// The dimensions by which a query filters or groups.
     init(_ query: StatisticsQuery) {
-        let (parts, filter) = (query.parts, query.filter ?? StatisticsGroup())
+        let (parts, filter) = (query.parts, query.filter)
         self = []
         if parts.contains(.queue) || filter.queue != nil { insert(.queue) }
         if parts.contains(.team) || filter.team != nil { insert(.queue) }
@@ -35,7 +35,7 @@ struct StatisticsLevel: Hashable {
     /// The longest span. It is a multiple of the others, and each begins at a multiple of itself.
     static let spanMax = 16 * day
 
-    /// The rows of single quarters, which the table `figures` holds.
+    /// The rows of single quarters.
     static let quarters = Self(dimensions: [.queue, .agent, .channel], span: 1)
     /// The same rows for each tag.
     static let quartersOfTags = Self(dimensions: [.queue, .agent, .channel, .tag], span: 1)

@@ -20,66 +20,43 @@ struct StatisticsMarks {
     }
 }
 
-/// The shard's case statistics: `figures` has the rows of single quarters without tags, and
-/// `figure_sums` those of every other `StatisticsLevel`.
+/// The shard's case statistics, at every `StatisticsLevel`.
 struct StatisticsTable {
     let sql: SQLConnection
 
-    /// The statements of one table. In `figure_sums`, their last parameters are the level and the tag.
-    private struct Statements {
-        let select: String, delete: String, replace: String, scan: String
-
-        init(_ table: String, isLevelled: Bool) {
-            let level = isLevelled ? " AND dimensions = ? AND span = ?" : ""
-            let key =
-                "quarter = ? AND queue = ? AND team = ? AND agent = ? AND channel = ?\(level)"
-                + (isLevelled ? " AND tag = ?" : "")
-            select = "SELECT figures FROM \(table) WHERE \(key)"
-            delete = "DELETE FROM \(table) WHERE \(key)"
-            replace = """
-                REPLACE INTO \(table) (figures, quarter, queue, team, agent, channel\
-                \(isLevelled ? ", dimensions, span, tag" : ""))
-                VALUES (?, ?, ?, ?, ?, ?\(isLevelled ? ", ?, ?, ?" : ""))
-                """
-            scan = """
-                SELECT figures, quarter, queue, team, agent, channel\(isLevelled ? ", tag" : "")
-                FROM \(table) WHERE quarter BETWEEN ?1 AND ?2 AND (?3 IS NULL OR queue = ?3)
-                AND (?4 IS NULL OR team = ?4) AND (?5 IS NULL OR agent = ?5)
-                AND (?6 IS NULL OR channel = ?6)\(level)\
-                \(isLevelled ? " AND (?9 IS NULL OR tag = ?9)" : "")
-                """
-        }
-    }
-
-    private static let figures = Statements("figures", isLevelled: false)
-    private static let sums = Statements("figure_sums", isLevelled: true)
+    private static let row = """
+        FROM figures WHERE dimensions = ? AND span = ? AND quarter = ? AND queue = ? AND team = ?
+        AND agent = ? AND channel = ? AND tag = ?
+        """
+    private static let select = "SELECT figures \(row)"
+    private static let scan = """
+        SELECT figures, quarter, queue, team, agent, channel, tag FROM figures
+        WHERE quarter BETWEEN ?1 AND ?2 AND (?3 IS NULL OR queue = ?3) AND (?4 IS NULL OR team = ?4)
+        AND (?5 IS NULL OR agent = ?5) AND (?6 IS NULL OR channel = ?6)
+        AND dimensions = ?7 AND span = ?8 AND (?9 IS NULL OR tag = ?9)
+        """
 
     /// Adds to a row. Removes the row if all its values become zero.
     func add(
         _ more: CaseStatistics,
         _ key: StatisticsKey,
-        at level: StatisticsLevel,
-        inVersion4: Bool = false
+        at level: StatisticsLevel
     ) throws(StoreError) {
-        let statements = level == .quarters ? Self.figures : Self.sums
         let agent: String = key.agent?.rawValue ?? ""
-        var row: [any SQLValue] = [
-            key.quarter, key.queue.rawValue, key.team.rawValue, agent, key.channel.rawValue,
+        let row: [any SQLValue] = [
+            level.dimensions.rawValue, level.span, key.quarter, key.queue.rawValue,
+            key.team.rawValue, agent, key.channel.rawValue,
+            String(decoding: key.tag, as: UTF8.self),
         ]
-        if level != .quarters {
-            row += [
-                level.dimensions.rawValue, level.span, String(decoding: key.tag, as: UTF8.self),
-            ]
-        }
-        let select = try sql.statement(statements.select, row)
+        let select = try sql.statement(Self.select, row)
         defer { select.reset() }
         var sum = try select.step() ? select.value(0) : CaseStatistics()
         select.reset()
-        sum.splitOldRatings()
         sum.add(more)
-        guard sum != CaseStatistics() else { return try sql.run(statements.delete, with: row) }
-        let bytes = (inVersion4 ? sum.inVersion4 : sum).encodedBytes
-        try sql.run(statements.replace, with: [bytes] + row)
+        guard sum != CaseStatistics() else { return try sql.run("DELETE \(Self.row)", with: row) }
+        let replace = "REPLACE INTO figures VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"
+        let bytes: any SQLValue = sum.encodedBytes
+        try sql.run(replace, with: row + [bytes])
     }
 
     /// Visits the rows of a level that pass `filter`. Each group has only the given parts, and its
@@ -91,12 +68,12 @@ struct StatisticsTable {
         parts: [StatisticsQuery.Part],
         visit: (StatisticsGroup, consuming CaseStatistics) -> Bool
     ) throws(StoreError) {
-        var values: [any SQLValue] = [
+        let values: [any SQLValue] = [
             quarters.lowerBound, quarters.upperBound, filter.queue?.rawValue, filter.team?.rawValue,
-            filter.agent?.rawValue, filter.channel?.rawValue,
+            filter.agent?.rawValue, filter.channel?.rawValue, level.dimensions.rawValue, level.span,
+            filter.tag,
         ]
-        if level != .quarters { values += [level.dimensions.rawValue, level.span, filter.tag] }
-        let row = try sql.statement((level == .quarters ? Self.figures : Self.sums).scan, values)
+        let row = try sql.statement(Self.scan, values)
         defer { row.reset() }
         while try row.step() {
             var group = StatisticsGroup(period: Int(row.integer(1)))
@@ -114,7 +91,6 @@ struct StatisticsTable {
                 }
             }
             var figures: CaseStatistics = try row.value(0)
-            figures.splitOldRatings()
             if level.span == 1 { figures.addArrivals(quarter: row.integer(1)) }
             guard visit(group, figures) else { return }
         }
@@ -129,16 +105,16 @@ extension ShardReader {
         _ query: StatisticsQuery,
         groupsMax: Int = .max
     ) throws(StoreError) -> [StatisticsGroup: CaseStatistics]? {
-        let (dimensions, hasSums) = (StatisticsDimensions(query), try version() >= 5)
-        guard !query.bounds.isEmpty, hasSums || !dimensions.contains(.tag) else { return [:] }
-        let summedUntil = hasSums ? try StatisticsMarks(loading: sql).summedUntil : 0
+        guard !query.bounds.isEmpty else { return [:] }
+        let dimensions = StatisticsDimensions(query)
+        let summedUntil = try StatisticsMarks(loading: sql).summedUntil
         var found: [StatisticsGroup: CaseStatistics] = [:]
         func read(
             _ level: StatisticsLevel,
             _ quarters: ClosedRange<Int64>,
             as period: Int
         ) throws(StoreError) {
-            let (filter, parts) = (query.filter ?? StatisticsGroup(), query.parts)
+            let (filter, parts) = (query.filter, query.parts)
             try StatisticsTable(sql: sql).scan(level, quarters, filter: filter, parts: parts) {
                 var (group, figures) = ($0, $1)
                 group.period = period

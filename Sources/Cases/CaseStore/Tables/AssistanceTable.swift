@@ -39,7 +39,6 @@ extension ShardReader {
     package func assistanceCounts(
         since day: Int64
     ) throws(StoreError) -> [(mark: AssistanceMark, count: UInt64)] {
-        guard try version() >= 5 else { return [] }
         let select =
             "SELECT kind, name, sum(count) FROM assisted_counts WHERE day >= ? GROUP BY 1, 2"
         return try sql.all(select, day) {
@@ -55,7 +54,6 @@ extension ShardReader {
         before: CaseID? = nil,
         limit: Int
     ) throws(StoreError) -> [CaseRecord] {
-        guard try version() >= 5 else { return [] }
         let select =
             "SELECT id FROM assisted WHERE kind = ? AND name = ? AND id < ? ORDER BY id DESC LIMIT ?"
         let end = before.map { Int64($0.rawValue) } ?? .max

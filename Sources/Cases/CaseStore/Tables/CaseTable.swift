@@ -36,8 +36,6 @@ private struct CaseColumn: Sendable {
     }
 
     let name: String
-    /// The cluster version whose schema migration adds this column.
-    var since = ClusterVersion.first
     /// True if replies leave the column as it is, and an index holds it that they need not touch.
     var isSteady = false
     let value: @Sendable (StoredCase) -> Value
@@ -66,21 +64,18 @@ private struct CaseColumn: Sendable {
 
 /// The rows of live, ended and archived cases.
 final class CaseTable {
-    /// The cluster version whose columns the statements use.
-    let version: ClusterVersion
     private let sql: SQLConnection
-    private let columns, unsteady: [CaseColumn]
+    private let columns = CaseColumn.all
+    private let unsteady = CaseColumn.all.filter { !$0.isSteady }
     private let insert, insertArchived, update, updateUnsteady, updateArchived: String
-    private var tags: TagTable? { version >= 5 ? TagTable(sql: sql) : nil }
+    private var tags: TagTable { TagTable(sql: sql) }
 
     /// Matches unfinished cases, and deleted cases that can still be restored. The text must equal
     /// the condition of the partial index `cases_of_queue`, so that SQLite uses that index.
     private static let notEnded = "(status BETWEEN 1 AND 7 OR status = 10 AND requester <> '')"
 
-    init(_ sql: SQLConnection, version: ClusterVersion) {
-        (self.sql, self.version) = (sql, version)
-        columns = CaseColumn.all.filter { $0.since <= version }
-        unsteady = columns.filter { !$0.isSteady }
+    init(_ sql: SQLConnection) {
+        self.sql = sql
         func lists(_ columns: [CaseColumn]) -> (values: String, set: String) {
             let names = (["updated_at", "record"] + columns.map(\.name)).joined(separator: ", ")
             let marks = (2...columns.count + 3).map { "?\($0)" }.joined(separator: ", ")
@@ -107,12 +102,12 @@ final class CaseTable {
     func insert(_ stored: StoredCase) throws(StoreError) {
         assert(!stored.isArchived, "a new case is live")
         try run(insert, stored, columns)
-        try tags?.insert(stored)
+        try tags.insert(stored)
     }
 
     /// Updates a case's row. `old` must be the row's current content.
     func update(_ stored: StoredCase, over old: StoredCase) throws(StoreError) {
-        try tags?.update(stored, over: old)
+        try tags.update(stored, over: old)
         try MentionTable(sql: sql).update(stored, over: old)
         guard !stored.isArchived else { return try run(updateArchived, stored, columns) }
         // Leave unchanged columns out of the UPDATE, because SQLite rewrites the index of every
@@ -131,13 +126,13 @@ final class CaseTable {
     /// Moves a case's record to the `archived` table. Its history stays in `changes`.
     func archive(_ stored: StoredCase) throws(StoreError) {
         // The row may be older than the writer's last state of the case, so read it.
-        if let tags, let old = try Self.load(stored.record.id, sql) {
+        if let old = try Self.load(stored.record.id, sql) {
             try tags.remove(old)
             try MentionTable(sql: sql).update(stored, over: old)
         }
         try sql.run("DELETE FROM cases WHERE id = ?", stored.record.id)
         try run(insertArchived, stored, columns)
-        try tags?.insert(stored)
+        try tags.insert(stored)
     }
 
     private func run(

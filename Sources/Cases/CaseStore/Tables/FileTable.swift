@@ -4,7 +4,7 @@ import Primitives
 import ReplicaStore
 
 /// Stores a shard's attached files and records which cases use them. Each file is stored once, in
-/// chunks, keyed by its digest. The tables exist from cluster version 3.
+/// chunks, keyed by its digest.
 ///
 /// Invariant: every stored file has a row in `file_uses`. That row has case ID 0 until a command
 /// attaches the file to a case.
@@ -13,8 +13,7 @@ struct FileTable {
     private static let uploadLifetime = TimeSpan.days(1)
 
     let sql: SQLConnection
-    /// Nil below cluster version 5.
-    let uploads: UploadTable?
+    private var uploads: UploadTable { UploadTable(sql: sql) }
 
     /// Counts an upload toward its budgets, and removes other unattached uploads if the shard's
     /// budget requires it. Returns false if the case's budget has no room. Repeating it is
@@ -24,7 +23,6 @@ struct FileTable {
         of file: SHA256Digest,
         at time: Timestamp
     ) throws(StoreError) -> Bool {
-        guard let uploads else { return true }
         guard try uploads.add(upload, of: file, at: time, liveSince: time - Self.uploadLifetime)
         else { return false }
         while let surplus = try uploads.surplus(beside: file, upload) {
@@ -50,12 +48,12 @@ struct FileTable {
     }
 
     /// Records that a case uses a file, so that the file is kept as long as the case. Does nothing
-    /// for an attachment that is stored only inside its raw mail.
+    /// for an attachment whose content is not stored.
     func use(_ file: Attachment, in id: CaseID, at time: Timestamp) throws(StoreError) {
         guard try isComplete(file) else { return }
         try sql.run("INSERT OR IGNORE INTO file_uses VALUES (?, ?, ?)", id, file.sha256.bytes, time)
         try sql.run("DELETE FROM file_uses WHERE case_id = 0 AND file = ?", file.sha256.bytes)
-        try uploads?.attach(file.sha256, to: id)
+        try uploads.attach(file.sha256, to: id)
     }
 
     /// Removes a case's files and unattached uploads, except those that another case uses.
@@ -65,7 +63,6 @@ struct FileTable {
         // another day.
         try release("case_id = 0 AND file IN (SELECT file FROM file_uses WHERE case_id = ?1)", id)
         try release("case_id = ?1", id)
-        guard let uploads else { return }
         try release("case_id = 0 AND file IN (SELECT file FROM uploads WHERE case_id = ?1)", id)
         try uploads.erase(id)
     }
@@ -75,14 +72,14 @@ struct FileTable {
         // A retried upload leaves a row with case ID 0, as in `erase(_:)`.
         try release("case_id = 0 AND file = ?1", file.bytes)
         try release("case_id = ?1 AND file = ?2", id, file.bytes)
-        try uploads?.erase(file, of: id)
+        try uploads.erase(file, of: id)
     }
 
     /// Removes at most `limit` uploads that were not attached to a case within `uploadLifetime`.
     func expire(at time: Timestamp, limit: Int64) throws(StoreError) {
         let expired = time - Self.uploadLifetime
         try release("case_id = 0 AND at <= ?1 ORDER BY file LIMIT ?2", expired, limit)
-        try uploads?.removeReleased()
+        try uploads.removeReleased()
     }
 
     /// Deletes the rows of `file_uses` that match the condition, and the files that have no other.
@@ -104,7 +101,6 @@ extension ShardReader {
     /// A chunk of a stored file; nil if there is none. The caller must have checked that the user
     /// may see the file.
     package func chunk(_ number: UInt64, of file: SHA256Digest) throws(StoreError) -> [UInt8]? {
-        guard try translating({ try db.tableExists("chunks") }) else { return nil }
         let select = "SELECT bytes FROM chunks WHERE file = ? AND number = ?"
         return try sql.first(select, file.bytes, number) { $0.bytes(0) }
     }

@@ -2,8 +2,7 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// The index of unread mentions: one row for each item of `CaseRecord.mentions`. A shard below
-/// cluster version 5 has no such table, and no case with mentions.
+/// The index of unread mentions: one row for each item of `CaseRecord.mentions`.
 struct MentionTable {
     let sql: SQLConnection
 

@@ -43,17 +43,6 @@ struct TagTable {
         try insert(stored)
     }
 
-    /// Writes the rows of all cases, when the shard reaches the version that has these tables.
-    func fill() throws(StoreError) {
-        for (table, isArchived) in [("cases", false), ("archived", true)] {
-            let select = try sql.statement("SELECT record FROM \(table) ORDER BY id")
-            defer { select.reset() }
-            while try select.step() {
-                try insert(StoredCase(record: try select.value(0), isArchived: isArchived))
-            }
-        }
-    }
-
     private static func haveSameRows(_ one: CaseRecord, _ other: CaseRecord) -> Bool {
         one.status == other.status && one.priority == other.priority && one.channel == other.channel
             && one.team.rawValue.hasSameBytes(as: other.team.rawValue)

@@ -5,20 +5,11 @@ import ReplicaStore
 /// Stores the case timers, one row per timer, ordered by due time. The coordinator requests that
 /// they be fired when they are due.
 struct TimerTable {
-    /// Selects timers that must not fire yet. A timer is skipped if its kind is in `kinds` and it
-    /// is due at or before `through`.
-    struct Hold: Equatable {
-        let kinds: [CaseTimer.Kind]
-        let through: Timestamp
-
-        static let nothing = Hold(kinds: [], through: .zero)
-        static let beforeMail = Hold(kinds: [.close, .remind, .noReply], through: .distantFuture)
-
-        static func afterRestore(through time: Timestamp) -> Hold {
-            Hold(kinds: beforeMail.kinds + [.erase], through: time)
-        }
-
-        var mask: Int64 { kinds.reduce(0) { $0 | 1 << $1.rawValue } }
+    /// The timers that a customer's reply cancels.
+    private static let awaitingReply: [CaseTimer.Kind] = [.close, .remind, .noReply]
+    /// The timers that wait after a restore, with one bit for each kind.
+    private static let heldMask: Int64 = (awaitingReply + [.erase]).reduce(0) {
+        $0 | 1 << $1.rawValue
     }
 
     /// Holds the closings, reminders and scheduled replies that fell due after their queue's
@@ -38,7 +29,7 @@ struct TimerTable {
 
         fileprivate func mayHold(_ timer: CaseTimer) -> Bool {
             !reads.isEmpty && timer.at <= now && timer.at + Self.waitMax > now
-                && (timer.kind == .sendReply || Hold.beforeMail.kinds.contains(timer.kind))
+                && (timer.kind == .sendReply || TimerTable.awaitingReply.contains(timer.kind))
         }
 
         /// Returns the time up to which all email that could stop the timer has been read.
@@ -90,17 +81,15 @@ struct TimerTable {
     func due(
         asOf instant: Timestamp,
         limit: Int,
-        hold: Hold,
+        heldThrough: Timestamp,
         unread: inout UnreadMail
     ) throws(StoreError) -> [(timer: CaseTimer, id: CaseID)] {
-        // Skip the timers selected by `hold`. They assume that the customer has not replied, but a
-        // reply may still be unread in a mailbox.
         let row = try sql.statement(
             """
             SELECT at, case_id, kind FROM timers WHERE at <= ?1 AND (at > ?3 OR (1 << kind) & ?2 = 0)
             ORDER BY at, case_id, kind
             """,
-            [instant, hold.mask, hold.through]
+            [instant, Self.heldMask, heldThrough]
         )
         defer { row.reset() }
         var found: [(timer: CaseTimer, id: CaseID)] = []

@@ -3,7 +3,7 @@ import Primitives
 import ReplicaStore
 
 /// Records who uploaded which file for which case, so that uploads have budgets and an erasure
-/// finds them. `FileTable` holds their content. The table exists from cluster version 5.
+/// finds them. `FileTable` holds their content.
 ///
 /// Invariant: between commands, the file of every unattached row has a row with case ID 0 in
 /// `file_uses`. The shard's budget limits the number of unattached rows.

@@ -24,7 +24,7 @@ extension ShardWriter {
         }
         // Do not store this refusal under the idempotency key, so that a retry can succeed after
         // the file is uploaded again.
-        for file in command.files where try files?.isComplete(file) != true {
+        for file in command.files where try !files.isComplete(file) {
             return .answered(
                 .refused(.invalid(field: "files", reason: "one has expired: upload it again")),
                 remembered: false
@@ -49,15 +49,6 @@ extension ShardWriter {
             && reservation.number > memory.state.reservationsEnded
     }
 
-    /// The cluster version whose rules this shard follows. It is the version recorded in the log,
-    /// even if this program supports a newer one.
-    private var rules: ClusterVersion {
-        #if CASECLUSTER_FAULTS
-        if DeliberateFault.followsNewRuleEarly.isOn { return versionKnown }
-        #endif
-        return memory.state.version
-    }
-
     /// Runs the command through the state machine and writes the case, its history, the audit entry
     /// and the feed item.
     func execute(
@@ -74,8 +65,7 @@ extension ShardWriter {
         let facts = ShardFacts(
             ownerIsGone: isOwnerGone,
             candidateIsGone: memory.gone.contains(command.candidate),
-            service: memory.state.service,
-            version: rules
+            service: memory.state.service
         )
         let step = CaseMachine.step(
             stored?.record,
@@ -91,7 +81,7 @@ extension ShardWriter {
             && isClosed(step.record.queue):
             return .failure(.queueClosed(step.record.queue))
         case .success(let step):
-            if case .forward(_, _, let entry) = command.action, entry > 0, rules >= 5,
+            if case .forward(_, _, let entry) = command.action, entry > 0,
                 try !isForwardable(entry, of: step.record)
             {
                 return .failure(.invalid(field: "entry", reason: "is internal, or no message"))
@@ -122,7 +112,7 @@ extension ShardWriter {
             if isErasure, let stored {
                 memory.hasErased = true
                 try history.erase(stored.record.id)
-                try files?.erase(stored.record.id)
+                try files.erase(stored.record.id)
                 try deliveries.removeAll(of: stored.record.id)
                 memory.state.nextDeliveryAt = try deliveries.first()
             }
@@ -189,11 +179,6 @@ extension ShardWriter {
     ) throws(StoreError) {
         let before = stored?.record.version ?? 0
         assert(step.record.version == before + 1, "one version a command")
-        assert(
-            step.record.versionNeeded <= rules
-                && step.events.allSatisfy { $0.versionNeeded <= rules },
-            "no row is newer than its shard"
-        )
         let count = stored?.record.entryCount ?? 0
         memory.state.feedPosition += 1
         let change = ChangeTable.Change(step, at: memory.state.feedPosition)
@@ -204,14 +189,14 @@ extension ShardWriter {
         if !command.files.isEmpty || stored == nil {
             for file in step.events.flatMap({ $0.interaction?.attachments ?? [] }) {
                 try writeRows { tables throws(StoreError) in
-                    try tables.files?.use(file, in: step.record.id, at: step.audit.at)
+                    try tables.files.use(file, in: step.record.id, at: step.audit.at)
                 }
             }
         }
         if command.mail != nil || step.record.isSample {
             let isAwaited =
                 command.actor.role.isStaff && step.audit.action != .forward
-                || step.audit.action == .noAnswer || step.audit.action == .emailReplies
+                || step.audit.action == .emailReplies
             try sendMails(of: step, isAwaited: isAwaited, after: count)
         }
         memory.state.recount(from: stored?.record.status, to: step.record.status)
@@ -221,7 +206,7 @@ extension ShardWriter {
             if let old = stored?.record { memory.tallies[TallyKey(old), default: 0] -= 1 }
             memory.tallies[TallyKey(step.record), default: 0] += 1
         }
-        for (key, more) in step.statistics(after: stored?.record, by: command.actor, under: rules) {
+        for (key, more) in step.statistics(after: stored?.record) {
             memory.statistics[key, default: CaseStatistics()].add(more)
         }
         if step.record.assistance != nil || stored?.record.assistance != nil {

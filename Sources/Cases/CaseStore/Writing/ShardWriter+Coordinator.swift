@@ -13,32 +13,22 @@ extension ShardWriter {
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         switch command {
-        case .sweep(let epoch, let asOf, let limit):
+        case .sweep(let epoch, let asOf, let limit, let held, let reads):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            return try sweep(asOf: asOf, limit: limit, &changes)
-        case .sweepBeforeMail(let epoch, let asOf, let limit):
-            guard admit(epoch) else { return .refused(.staleEpoch) }
-            return try sweep(asOf: asOf, limit: limit, hold: .beforeMail, &changes)
-        case .sweepAfterRestore(let epoch, let asOf, let limit, let held):
-            guard admit(epoch) else { return .refused(.staleEpoch) }
-            return try sweep(asOf: asOf, limit: limit, hold: .afterRestore(through: held), &changes)
-        case .sweepReadMail(let epoch, let asOf, let limit, let held, let reads):
-            guard admit(epoch) else { return .refused(.staleEpoch) }
-            let hold = TimerTable.Hold.afterRestore(through: held)
-            return try sweep(asOf: asOf, limit: limit, hold: hold, reads: reads, &changes)
+            return try sweep(asOf: asOf, limit: limit, heldThrough: held, reads: reads, &changes)
         case .putChunk(let file, let number, let bytes, let upload):
             if let id = upload?.caseID, try load(id)?.record.isErased != false {
                 return .refused(.notFound)
             }
-            if let upload, try files?.admit(upload, of: file, at: memory.state.shardTime) != true {
+            if let upload, try !files.admit(upload, of: file, at: memory.state.shardTime) {
                 return try answer(count: 0, more: false)
             }
-            try files?.put(bytes, as: number, of: file, at: memory.state.shardTime)
-            try files?.expire(at: memory.state.shardTime, limit: 1)
+            try files.put(bytes, as: number, of: file, at: memory.state.shardTime)
+            try files.expire(at: memory.state.shardTime, limit: 1)
             return try answer(count: 1, more: false)
         case .beginNight(let epoch, let night, let boundary):
             guard admit(epoch) else { return .refused(.staleEpoch) }
-            try files?.expire(at: memory.state.shardTime, limit: StoreLimits.uploadsExpiredMax)
+            try files.expire(at: memory.state.shardTime, limit: StoreLimits.uploadsExpiredMax)
             return try beginNight(night, boundary: boundary)
         case .archivePage(let epoch, let night, let boundary, let limit):
             guard admit(epoch) else { return .refused(.staleEpoch) }
@@ -112,8 +102,8 @@ extension ShardWriter {
     private func sweep(
         asOf: Timestamp,
         limit: UInt32,
-        hold: TimerTable.Hold = .nothing,
-        reads: [MailboxRead] = [],
+        heldThrough held: Timestamp,
+        reads: [MailboxRead],
         _ changes: inout [FeedItem]
     ) throws(StoreError) -> ShardResult {
         guard let limit = pageLimit(limit) else { return Self.badLimit }
@@ -128,7 +118,7 @@ extension ShardWriter {
         let horizon = asOf
         #endif
         var unread = TimerTable.UnreadMail(reads, now: asOf)
-        let due = try timers.due(asOf: horizon, limit: limit, hold: hold, unread: &unread)
+        let due = try timers.due(asOf: horizon, limit: limit, heldThrough: held, unread: &unread)
         for (timer, id) in due {
             try timers.remove(timer, of: id)
             if timer.kind.isByQueue { try renewTimes(of: id) }
@@ -139,7 +129,7 @@ extension ShardWriter {
                 continue
             }
             if timer.kind == .sendReply {
-                if timer.at <= hold.through {
+                if timer.at <= held {
                     action = .holdReply(.restored)
                 } else if unread.readAt(for: timer, in: record.queue.rawValue) < timer.at {
                     action = .holdReply(.mailboxUnread)
@@ -159,14 +149,12 @@ extension ShardWriter {
                 try timers.add(CaseTimer(at: later, kind: timer.kind), of: id)
             }
         }
-        if hold == .beforeMail {
-            return .swept(
-                count: count,
-                more: count == limit,
-                nextDueAt: memory.state.shardTime + .seconds(1)
-            )
-        }
-        let first = try timers.due(asOf: .distantFuture, limit: 1, hold: hold, unread: &unread)
+        let first = try timers.due(
+            asOf: .distantFuture,
+            limit: 1,
+            heldThrough: held,
+            unread: &unread
+        )
         let next = [first.first?.timer.at, unread.retryAt].compactMap { $0 }.min()
         // Report more work only if this pass made progress. Otherwise a timer whose action is
         // always refused would cause an endless loop.

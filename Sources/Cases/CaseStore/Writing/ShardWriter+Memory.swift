@@ -42,8 +42,7 @@ extension ShardWriter {
         guard case .onCase(let command, let scope) = stamped.command,
             command.action.name.readsOnlyItsRecord, command.claim == nil, command.files.isEmpty,
             !Self.isContact(command, scope),
-            stamped.command.clusterVersion ?? .first <= memory.state.version,
-            stamped.versionNeeded <= memory.state.version,
+            stamped.command.clusterVersion <= memory.state.version,
             command.retention == nil || command.retention == memory.state.retention,
             let keyFilter, !keyFilter.isFull, !keyFilter.mayContain(scope.digest.prefix64)
         else { return true }

@@ -26,11 +26,6 @@ extension ShardWriter {
                 salt: command.salt
             )
         } catch { return .failure(error) }
-        // The raw message must go, and an older email has its other files nowhere else.
-        for file in plan.keptFiles where try files?.isComplete(file) != true {
-            let reason = "is stored with the email's other files: redact the whole message"
-            return .failure(.invalid(field: "attachment", reason: reason))
-        }
         var rows: [(position: UInt64, row: ChangeRow)] = []
         try history.forEachRow(of: id) { position, row in
             if let new = plan.rewrite(row) { rows.append((position, new)) }
@@ -44,7 +39,7 @@ extension ShardWriter {
 
         for (position, row) in rows { try history.rewrite(row, at: position) }
         for raw in plan.unusedRaws { try history.eraseRaw(raw, of: id) }
-        for file in plan.files { try files?.erase(file, of: id) }
+        for file in plan.files { try files.erase(file, of: id) }
         if attachment == 0 { try deliveries.removeAll(of: id, entry: entry) }
         memory.state.nextDeliveryAt = try deliveries.first()
         try write(step, command, over: stored, &changes)
@@ -62,7 +57,6 @@ extension ShardWriter {
 extension ShardReader {
     /// Returns the redactions that were made at or after `start`, oldest first.
     package func redactions(since start: Timestamp) throws(StoreError) -> [PastRedaction] {
-        guard try version() >= 5 else { return [] }
         let select = """
             SELECT case_id, number, attachment, written_at FROM redactions
             WHERE at >= ? ORDER BY position
@@ -95,7 +89,6 @@ extension ShardReader {
     /// Returns, by version, the digests that redactions have recorded for a case's rows. They come
     /// from the events, which the audit chain covers.
     func rewrittenRows(of id: CaseID) throws(StoreError) -> [UInt64: SHA256Digest] {
-        guard try version() >= 5 else { return [:] }
         let select = """
             SELECT staff FROM redactions JOIN changes USING (position, case_id)
             WHERE redactions.case_id = ? ORDER BY position

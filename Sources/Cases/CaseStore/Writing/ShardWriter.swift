@@ -45,8 +45,7 @@ final class ShardWriter {
         var oldestFeedItem: Timestamp?
         /// The statistics accumulated since the transaction began.
         var statistics: [StatisticsKey: CaseStatistics] = [:]
-        /// Nil below cluster version 5.
-        var statisticsMarks: StatisticsMarks?
+        var statisticsMarks: StatisticsMarks
         /// The changes in case counts since the transaction began.
         var tallies: [TallyKey: Int64] = [:]
         /// True if this transaction erased a case or removed customer names from the feed.
@@ -58,8 +57,7 @@ final class ShardWriter {
     let shard: ShardID
     let retention: StoreRetention
     var memory: Memory
-    /// The newest cluster version that this program supports.
-    let versionKnown: ClusterVersion
+    private let configuration: StoreConfiguration
     /// The value of `memory` when the last committed transaction was sealed.
     var written: Memory
     var cache = RecordCache()
@@ -70,7 +68,7 @@ final class ShardWriter {
     var keyFilter: KeyFilter?
     /// True while the writer runs without the connection, which another thread may be using.
     var isInMemory = false
-    private var connectedTables: ShardTables
+    private let connectedTables: ShardTables
 
     var tables: ShardTables {
         precondition(!isInMemory, "a command that is applied in memory has touched the file")
@@ -82,29 +80,29 @@ final class ShardWriter {
     var timers: TimerTable { tables.timers }
     var deliveries: DeliveryTable { tables.deliveries }
     var history: ChangeTable { tables.history }
-    var files: FileTable? { tables.files }
+    var files: FileTable { tables.files }
 
     init(
         _ db: Database,
         shard: ShardID,
         state: ShardState,
         retention: StoreRetention,
-        versionKnown: ClusterVersion
+        configuration: StoreConfiguration
     ) throws(StoreError) {
         let sql = SQLConnection(db, isLongLived: true)
-        self.versionKnown = versionKnown
+        self.configuration = configuration
         self.shard = shard
         self.retention = retention
-        connectedTables = ShardTables(sql, version: state.version)
+        connectedTables = ShardTables(sql)
         var state = state
         state.nextDeliveryAt = try DeliveryTable(sql: sql).first()
         memory = Memory(
             state: state,
             gone: try RemovedPrincipals(sql: sql).load(),
             oldestKey: try connectedTables.keys.oldest(),
-            oldestFeedItem: try ChangeTable(sql: sql).time(after: state.feedFloor)
+            oldestFeedItem: try ChangeTable(sql: sql).time(after: state.feedFloor),
+            statisticsMarks: try StatisticsMarks(loading: sql)
         )
-        if state.version >= 5 { memory.statisticsMarks = try StatisticsMarks(loading: sql) }
         written = memory
     }
 
@@ -143,12 +141,13 @@ final class ShardWriter {
         if entry.payload.count > CaseLimits.textBytesMax { memory.hasFiles = true }
         memory.state.shardTime = max(memory.state.shardTime, stamped.at)
         try expireKeys()
-        if let version = stamped.command.clusterVersion { try raise(to: version) }
-        let needed = stamped.versionNeeded
-        try StoreError.require(needed, known: versionKnown)
+        #if CASECLUSTER_FAULTS
+        if DeliberateFault.upgradesEarly.isOn, !isInMemory {
+            try raise(to: configuration.versionKnown)
+        }
+        #endif
+        try raise(to: stamped.command.clusterVersion)
         switch stamped.command {
-        case _ where needed > memory.state.version:
-            result.outcome = .answered(.refused(.needsVersion(needed)), remembered: false)
         case .onCase(let command, let scope):
             if let given = command.retention { memory.state.retention = given }
             if let contact = command.claim {
@@ -183,22 +182,20 @@ final class ShardWriter {
     }
 
     /// Raises the shard's cluster version and runs the schema migrations, in the same transaction
-    /// as the current log entry.
+    /// as the current log entry. Running them when the file is opened would prevent a rollback to
+    /// the former program, and make replicas differ.
     private func raise(to version: ClusterVersion) throws(StoreError) {
         guard version > memory.state.version else { return }
-        try StoreError.require(version, known: versionKnown)
+        try StoreError.require(version, known: configuration.versionKnown)
         // Flush deferred writes, so that a migration sees the same rows on every replica regardless
         // of batching.
         try writeCases()
         try writeCounts()
-        for migration in ShardSchema.migrations
-        where migration.version > memory.state.version && migration.version <= version {
-            try translating { try sql.db.execute(sql: migration.sql) }
+        for (step, migration) in configuration.migrations.sorted(by: { $0.key < $1.key })
+        where step > memory.state.version && step <= version {
+            try translating { try sql.db.execute(sql: migration) }
         }
-        if memory.state.version < 5, version >= 5 { try TagTable(sql: sql).fill() }
-        if version >= 5 { memory.statisticsMarks = try StatisticsMarks(loading: sql) }
         memory.state.version = version
-        connectedTables = ShardTables(sql, version: version)
     }
 
     /// Flushes the statistics and the counts of cases.
@@ -228,7 +225,6 @@ final class ShardWriter {
         deferred = []
         // The filter may have been built after keys had expired that are now back.
         keyFilter = nil
-        connectedTables = ShardTables(sql, version: memory.state.version)
     }
 
     private func decode(_ entry: Entry) throws(StoreError) -> StampedShardCommand {

@@ -36,15 +36,6 @@ extension CaseOperation {
         }))
     }
 
-    /// As a supervisor, answer a waiting case and leave it in its queue.
-    ///
-    /// Withdrawn in cluster version 5.
-    public static func answerWithoutTaking(_ text: String) -> CaseOperation {
-        CaseOperation(.answerWithoutTaking(.with {
-            $0.text = text
-        }))
-    }
-
     /// Write an internal note, which only staff can read.
     ///
     /// @name mentions a colleague who may read the case, and puts it into their list of mentions.
@@ -65,10 +56,9 @@ extension CaseOperation {
     }
 
     /// Ask the customer a question; the case waits for the answer.
-    public static func requestInfo(_ text: String, keepOpen: Bool = false) -> CaseOperation {
+    public static func requestInfo(_ text: String) -> CaseOperation {
         CaseOperation(.requestInfo(.with {
             $0.text = text
-            $0.keepOpen = keepOpen
         }))
     }
 
@@ -339,14 +329,12 @@ extension CaseOperation {
             self = .sendScheduledReply(entry: UInt64(value("entry")) ?? 0)
         case "cancel-scheduled-reply":
             self = .cancelScheduledReply(entry: UInt64(value("entry")) ?? 0, discard: !value("discard").isEmpty)
-        case "answer-without-taking":
-            self = .answerWithoutTaking(value("text"))
         case "note":
             self = .note(value("text"))
         case "draft":
             self = .draft(value("text"))
         case "request-info":
-            self = .requestInfo(value("text"), keepOpen: !value("keep_open").isEmpty)
+            self = .requestInfo(value("text"))
         case "forward":
             self = .forward(to: value("to"), text: value("text"), entry: UInt64(value("entry")) ?? 0)
         case "submit-survey":

@@ -13,7 +13,7 @@ extension CaseClient {
     /// The calls of the service `Backups`.
     public var backups: Backups { Backups(client: self) }
 
-    /// Requires the admin role and cluster version 4. Every call is safe to repeat. No response contains
+    /// Requires the admin role. Every call is safe to repeat. No response contains
     /// a key. Times are milliseconds since 1970, and 0 means never.
     public struct Backups: Sendable {
         let client: CaseClient
@@ -194,7 +194,7 @@ extension CaseClient {
         }
 
         /// Adds, replaces or renames a saved view. Staff keep their own views, and supervisors also the
-        /// shared ones. Views need cluster version 5.
+        /// shared ones.
         /// - Parameters:
         ///   - view: The complete view. Required.
         ///   - onlyNew: If true, the request fails when a view has that name.
@@ -272,8 +272,7 @@ extension CaseClient {
             try await client.command(DirectoryMethods.removeField, .with { $0.name = name }, options).directoryVersion
         }
 
-        /// Blocks a sender, so that their new cases begin in the trash. For supervisors and admins. Blocked
-        /// senders need cluster version 5.
+        /// Blocks a sender, so that their new cases begin in the trash. For supervisors and admins.
         /// - Parameters:
         ///   - sender: An email address, a domain such as `example.com`, or a phone number. Required.
         ///   - options: The idempotency key, deadline and token of this call.
@@ -406,8 +405,7 @@ extension CaseClient {
     /// The calls of the service `Triggers`.
     public var triggers: Triggers { Triggers(client: self) }
 
-    /// Manages the one ordered list of triggers. Requires a supervisor or an admin; changes also need
-    /// cluster version 5.
+    /// Manages the one ordered list of triggers. Requires a supervisor or an admin.
     public struct Triggers: Sendable {
         let client: CaseClient
 
@@ -451,8 +449,7 @@ extension CaseClient {
     /// The calls of the service `Webhooks`.
     public var webhooks: Webhooks { Webhooks(client: self) }
 
-    /// Manages webhooks, which follow the Standard Webhooks specification. Requires an admin; changes
-    /// also need cluster version 5.
+    /// Manages webhooks, which follow the Standard Webhooks specification. Requires an admin.
     public struct Webhooks: Sendable {
         let client: CaseClient
 
@@ -538,7 +535,7 @@ extension CaseClient {
     public var customers: Customers { Customers(client: self) }
 
     /// The customer service, for agents and supervisors. A profile groups a customer's identities for
-    /// staff, and gives no access to any case. Changes need cluster version 5.
+    /// staff, and gives no access to any case.
     ///
     /// The field `customer` of each request takes any of: a `Customer.id`, an email address, a phone
     /// number, a `mailto:`, `tel:` or `visitor:` URI, a requester's name in the directory, or the ID of
@@ -718,23 +715,8 @@ extension CaseClient {
             try await client.read(CasesMethods.count, .with { $0.lists = lists }, options).counts
         }
 
-        /// Returns daily case statistics. For supervisors, reviewers and admins.
-        /// - Parameters:
-        ///   - days: The number of recent days, including today, in the cluster's time zone: 1 to 366. 0 selects the
-        ///     default of 1.
-        ///   - by: The dimensions to group each day by. The result is limited to 10,000 rows.
-        ///   - options: The deadline and token of this call.
-        /// - Returns: The rows, sorted by day and then by group. Rows without data are omitted.
-        public func statistics(
-            days: UInt32 = 1,
-            by: [StatisticsDimension] = [],
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Statistics] {
-            try await client.read(CasesMethods.figures, .with { $0.days = days; $0.by = by }, options).rows
-        }
-
         /// Returns the statistics of any period: totals, a series, a breakdown and the busiest hours. For
-        /// supervisors, reviewers and admins. It needs cluster version 5.
+        /// supervisors, reviewers and admins.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The deadline and token of this call.
@@ -915,7 +897,7 @@ extension CaseClient {
     /// The calls of the service `Mailboxes`.
     public var mailboxes: Mailboxes { Mailboxes(client: self) }
 
-    /// Manages connected mailboxes. Requires the admin role and cluster version 3. No response contains
+    /// Manages connected mailboxes. Requires the admin role. No response contains
     /// a password, a token or a client secret.
     public struct Mailboxes: Sendable {
         let client: CaseClient
@@ -961,7 +943,6 @@ extension CaseClient {
         }
 
         /// Chooses which of the emails that were in the inbox at the first connection become cases.
-        /// Requires cluster version 5.
         /// - Parameters:
         ///   - imports: See `Mailbox.imports`. Required.
         ///   - address: The mailbox. Required.
@@ -1023,7 +1004,7 @@ extension CaseClient {
     public var access: Access { Access(client: self) }
 
     /// Creates the first account, and signs staff and customers in by emailed links. These calls need no
-    /// token. Their links need cluster version 5.
+    /// token.
     public struct Access: Sendable {
         let client: CaseClient
 
@@ -1155,7 +1136,7 @@ extension CaseClient {
     /// The calls of the service `AssistantReports`.
     public var assistantReports: AssistantReports { AssistantReports(client: self) }
 
-    /// Reports on the AI agent and the articles. They need cluster version 5.
+    /// Reports on the AI agent and the articles.
     public struct AssistantReports: Sendable {
         let client: CaseClient
 
@@ -1253,7 +1234,7 @@ extension CaseClient {
         /// - Parameters:
         ///   - settings: The new values, at most 64. An empty value restores the default.
         ///   - expected: Values that the caller has read, at most 64. If a setting has another value by now, the call is
-        ///     refused with `directory-changed`. Ignored below cluster version 5.
+        ///     refused with `directory-changed`.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: Sorted by name.
         @discardableResult
@@ -1311,7 +1292,7 @@ extension CaseClient {
 
         /// Moves a node's replicas to the others, and then removes it. Its name stays refused until
         /// ReadmitNode. Three nodes must remain, and all of them must be up. Idempotent: repeat the call
-        /// until `removed` is true. Needs admin, and cluster version 5.
+        /// until `removed` is true. Needs admin.
         /// - Parameters:
         ///   - node: The node's ID, its host name, the first label of that name, or one of its addresses. Required.
         ///   - watchOnly: Makes the call fail, instead of beginning again, if the decommission was cancelled.
@@ -1326,7 +1307,7 @@ extension CaseClient {
         }
 
         /// Lets an empty node join under a decommissioned name, or cancels a decommission that is under
-        /// way. Idempotent. Needs admin, and cluster version 5.
+        /// way. Idempotent. Needs admin.
         /// - Parameters:
         ///   - node: The node, named as in DecommissionRequest. Required.
         ///   - options: The deadline and token of this call.
@@ -1487,7 +1468,7 @@ extension CaseClient {
 
     /// The knowledge base, as staff see it. Agents, supervisors, reviewers, AI agents and admins read all
     /// articles. Agents write internal articles, and add example questions to any. Supervisors and admins
-    /// may do everything. Changes need cluster version 5.
+    /// may do everything.
     public struct Knowledge: Sendable {
         let client: CaseClient
 
@@ -1576,8 +1557,7 @@ extension CaseClient {
     /// The calls of the service `Visitors`.
     public var visitors: Visitors { Visitors(client: self) }
 
-    /// Begins and continues a visitor's conversation. Only `Send` needs a token. All calls need cluster
-    /// version 5, because widgets do.
+    /// Begins and continues a visitor's conversation. Only `Send` needs a token.
     ///
     /// A call above a limit is refused with `visitor-limit`. The error's field names the setting
     /// (`visitor-cases`, `widget-cases` or `visitor-lines`), and `retry_after_ms` says when the limit

@@ -57,7 +57,7 @@ struct Composer: Component {
     /// Names the article that the reply quotes: see `ArticleFields`. It is a text field, so that the
     /// scripts save, restore and clear it with the reply's text.
     private var article: HTML? {
-        opened.aids?.hasArticles == true ? #"<input name="article" class="as-reply" hidden>"# : nil
+        opened.aids.hasArticles ? #"<input name="article" class="as-reply" hidden>"# : nil
     }
 
     private func tab(

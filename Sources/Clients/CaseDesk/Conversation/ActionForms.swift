@@ -120,9 +120,7 @@ struct ActionForms {
                 "\(Self.frame(record, content.view, client))\(fields)"
             )
         }
-        // A cluster below version 5 still demands a reason. Its refusal brings the field.
-        let isAtOnce = button.actsAtOnce && form.form.errors["reason"] == nil
-        guard !isAtOnce, !button.fields.isEmpty else {
+        guard !button.actsAtOnce, !button.fields.isEmpty else {
             let resolves = button.action == "propose-solution" ? " data-resolve" : ""
             return wrapped(
                 "\(Frame.hidden("from", record.owner))<button \(hints)\(resolves)>\(label)</button>"

@@ -32,7 +32,7 @@ struct CasePane {
                 client: client
             ),
             customerChangedAt: opened.entries.customerChangedAt,
-            editsArticles: opened.aids != nil && session.ownsCases
+            editsArticles: session.ownsCases
         )
         let forms = ActionForms(
             t: t,

@@ -105,8 +105,6 @@ struct EventLine {
         case .takeBack: t.markup("Taken back by \(actor)")
         case .resume:
             isAutomatic ? t.markup("Resumed automatically") : t.markup("Resumed by \(actor)")
-        case .noAnswer where entry.to == CaseStatus.resolved.label:
-            t.markup("Resolved because no reply came")
         case .noAnswer where entry.to != CaseStatus.escalated.label:
             t.markup("Resumed because no reply came")
         case .proposeSolution: t.markup("Resolved by \(actor)")

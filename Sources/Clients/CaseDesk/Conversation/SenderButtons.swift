@@ -102,11 +102,8 @@ extension Desk {
             let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
             try await client.customers.change(request, options: options)
         } catch {
-            if error.kind == .otherCustomer {
-                return ProfileMergePage.path(request.customer, taken: form["address"])
-            }
-            // Before cluster version 5 there are no profiles, and the case alone knows the address.
-            guard error.kind == .version else { throw error }
+            guard error.kind == .otherCustomer else { throw error }
+            return ProfileMergePage.path(request.customer, taken: form["address"])
         }
         return nil
     }

@@ -27,17 +27,6 @@ extension DeskRoutes {
         }
     }
 
-    /// Returns nil until the cluster is upgraded to a version that has reports.
-    private func todaysReport(_ options: CaseCallOptions) async throws -> CaseReport? {
-        let request = ReportRequest.with { ($0.days, $0.interval, $0.by) = (1, .hour, .agent) }
-        do throws(CaseClientError) {
-            return try await client.cases.report(request, options: options)
-        } catch {
-            guard error.kind == .version else { throw error }
-            return nil
-        }
-    }
-
     private func dashboard(_ session: Session) async throws -> DashboardPage {
         let options = CaseCallOptions(token: session.token)
         let due = DeskView(.due).filter(for: session.me.name).query.with {
@@ -48,7 +37,8 @@ extension DeskRoutes {
         async let queues = client.directory.queues(options: options)
         async let teams = client.directory.teams(options: options)
         async let cases = session.seesCases ? client.cases.list(due, options: options).cases : []
-        async let report = session.seesReports ? todaysReport(options) : nil
+        let today = ReportRequest.with { ($0.days, $0.interval, $0.by) = (1, .hour, .agent) }
+        async let report = session.seesReports ? client.cases.report(today, options: options) : nil
         return try await DashboardPage(
             session: session,
             board: board,

@@ -33,8 +33,7 @@ struct Desk: Sendable {
         var replies: [SavedReply]
         /// The definitions of custom fields, by position.
         var fields: [CustomField]
-        /// Nil while the cluster is below version 5.
-        var aids: WritingAids?
+        var aids: WritingAids
         var merged = MergedCases()
     }
 
@@ -163,7 +162,7 @@ struct Desk: Sendable {
             readers: page.viewers,
             replies: page.replies.replies,
             fields: page.fields.byPosition,
-            aids: page.aids
+            aids: page.aids ?? WritingAids()
         )
     }
 
@@ -178,5 +177,4 @@ struct Desk: Sendable {
         ) { entries.append(entry) }
         return entries
     }
-
 }

@@ -15,8 +15,6 @@ struct Sidebar: Sendable {
     var hasSLA = false
     /// The user's own saved views, then the shared ones.
     var views: [SavedView] = []
-    /// False while the cluster is below version 5.
-    var savesViews = false
 
     /// The views that show a count, apart from the queues.
     static func counted(for me: Principal) -> [DeskView] {
@@ -51,7 +49,7 @@ struct Sidebar: Sendable {
             }
         }
         for line in page.waiting { counts[.queue(line.queue)] = line.count }
-        (views, savesViews) = (page.views.map(\.view), page.savesViews)
+        views = page.views.map(\.view)
         for counted in page.views { counts[DeskView(counted.view)] = counted.count }
         let all = page.queues?.queues ?? []
         queues = all.filter { counts[.queue($0.name)] != nil }

@@ -51,9 +51,7 @@ struct SearchPage {
     // MARK: Filters
 
     private var saving: HTML? {
-        guard session.sidebar.savesViews, !address.words.isEmpty || !address.chosen.isEmpty else {
-            return nil
-        }
+        guard !address.words.isEmpty || !address.chosen.isEmpty else { return nil }
         let path = ViewForm.path(saving: address.asSaved(plainWords: found.words))
         return #"<a class="link" href="\#(path)" data-command>\#(t("Save as view"))</a>"#
     }
@@ -158,11 +156,6 @@ struct SearchPage {
             part.hasSuffix("*")
                 ? "\(t("“\(part)” is too short. The beginning of a word needs four letters."))"
                 : "\(t("“\(part)” is not supported, so it was searched as words."))"
-        }
-        if found.titlesOnly {
-            lines.append(
-                "\(t("Only subjects and customers were searched. Messages can be searched once the cluster is upgraded."))"
-            )
         }
         if found.incomplete {
             let since = Frame.time(found.indexedSinceMs, .short)

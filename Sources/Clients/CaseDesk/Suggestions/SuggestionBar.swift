@@ -11,7 +11,8 @@ struct SuggestionBar: Component {
     let opened: Desk.Opened
 
     var html: HTML {
-        guard let aids = opened.aids, aids.hasArticles || aids.hasLanguageModel else {
+        let aids = opened.aids
+        guard aids.hasArticles || aids.hasLanguageModel else {
             return .nothing
         }
         let assets = Area.suggestions.assets.paths

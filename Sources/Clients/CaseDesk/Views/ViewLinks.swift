@@ -8,7 +8,6 @@ struct ViewLinks: Component {
 
     var html: HTML {
         let (view, t) = (content.view, session.t)
-        guard content.sidebar.savesViews else { return .nothing }
         var links: [HTML] = []
         if let saved = view.saved, session.mayEdit(saved) {
             links.append(link(ViewForm.path(editing: saved), t("Edit view")))

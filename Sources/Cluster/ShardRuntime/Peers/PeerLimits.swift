@@ -5,9 +5,9 @@ import RPC
 /// The limits for communication between nodes.
 package enum PeerLimits {
     /// The newest version of the peer protocol that this program supports.
-    static let versionNewest: UInt32 = 1
+    static let versionNewest: UInt32 = 2
     /// The oldest version of the peer protocol that this program supports.
-    static let versionOldest: UInt32 = 1
+    static let versionOldest: UInt32 = 2
 
     /// The maximum size of a frame, unless a single message is larger. A frame takes a few
     /// milliseconds on a gigabit link, so heartbeats queued after it arrive in time.

@@ -52,11 +52,6 @@ struct FillYear: AsyncParsableCommand {
             let shard = ShardID(.init(index))
             let location = StoreLocation(directory: "\(dataDir)/store", name: names[index])
             let store = try ShardStore(at: location, shard: shard)
-            guard store.state.version >= 5 else {
-                throw ValidationError(
-                    "--data-dir: \(names[index]) has not reached cluster version 5"
-                )
-            }
             var year = MadeUpYear(shard: shard, cases: cases, until: now)
             let numbers = Array(stride(from: index, to: cases, by: names.count))
             for start in stride(from: 0, to: numbers.count, by: Self.batch) {

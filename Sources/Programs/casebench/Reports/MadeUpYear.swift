@@ -50,7 +50,7 @@ struct MadeUpYear {
                 )
                 let step = try CaseMachine.step(record, command, at: at, facts: facts, newID: id)
                     .get()
-                for (key, more) in step.statistics(after: record, by: actor) {
+                for (key, more) in step.statistics(after: record) {
                     found[key, default: CaseStatistics()].add(more)
                 }
                 record = step.record

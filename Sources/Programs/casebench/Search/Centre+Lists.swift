@@ -55,7 +55,7 @@ extension Centre {
         }
         let (client, call) = (client, supervisor.call)
         let statistics = Probe.Variant(name: "a week") {
-            try await !client.cases.statistics(days: 7, options: call).isEmpty
+            try await !client.cases.report(options: call).series.isEmpty
         }
         return probes + [
             Probe(name: "counts", limitMs: Self.listMs, variants: counts),

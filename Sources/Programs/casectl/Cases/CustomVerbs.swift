@@ -8,10 +8,6 @@ import Foundation
 // entirely from cases.proto.
 
 struct CommentVerb: CaseVerb {
-    /// Withdrawn in cluster version 5.
-    @Flag(help: .private)
-    var withoutTaking = false
-
     @Flag(help: "Leave the case open instead of setting it to pending.")
     var keepOpen = false
 
@@ -49,9 +45,7 @@ struct CommentVerb: CaseVerb {
     }
 
     private func operation(_ text: String) -> CaseOperation {
-        let said: CaseOperation =
-            withoutTaking ? .answerWithoutTaking(text) : .comment(text, keepOpen: keepOpen)
-        return said.inCopy(copies)
+        CaseOperation.comment(text, keepOpen: keepOpen).inCopy(copies)
     }
 
     private func quoting(_ name: String, _ session: Session) async throws -> CaseOperation {

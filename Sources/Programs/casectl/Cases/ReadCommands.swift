@@ -129,10 +129,6 @@ struct ListCommand: SessionCommand {
     @Flag(help: "Only cases with a phone call that rings or goes on.")
     var inCall = false
 
-    /// Withdrawn in cluster version 5.
-    @Flag(help: .private)
-    var mayBeOver = false
-
     @Option(
         help: """
             newest, oldest, updated (latest change first), work (as the desk: by whose turn it is, \
@@ -183,7 +179,6 @@ struct ListCommand: SessionCommand {
         query.inCall = inCall
         query.mentionsMe = mentions
         query.words = find
-        query.mayBeOver = mayBeOver
         query.pageSize = all ? 500 : UInt32(min(limit, 500))
         query.order = order?.value
         return query

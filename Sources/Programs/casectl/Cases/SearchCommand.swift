@@ -106,9 +106,6 @@ extension SearchResponse {
                 ? "\(part) is too short: the beginning of a word needs four letters"
                 : "\(part) is not supported, and was searched as words"
         }
-        if titlesOnly {
-            lines.append("only titles and customers were searched: casectl cluster upgrade")
-        }
         if incomplete {
             lines.append("the results may be incomplete: the search index is catching up")
         }

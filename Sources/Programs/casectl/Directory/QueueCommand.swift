@@ -15,7 +15,6 @@ struct QueueCommand: AsyncParsableCommand {
             RestoreEntry<Self>.self
         ]
     )
-
 }
 
 private struct QueueOptions: EntryOptions {
@@ -135,20 +134,13 @@ private struct QueueOptions: EntryOptions {
     )
     var silenceAfter: String?
 
-    /// This option and the next were withdrawn in cluster version 5.
-    @Flag(inversion: .prefixedNo, help: .private)
-    var silenceSolves: Bool?
-
-    @Option(help: .private)
-    var silenceMessage: String?
-
     @Option(help: "The name that people see.")
     var displayName: String?
 
     func apply(to entry: inout Queue) {
         if let team { entry.team = team }
         if !address.isEmpty { entry.addresses = address.given }
-        if let commentPends { entry.setRepliesPend(commentPends) }
+        if let commentPends { entry.commentPends = commentPends }
         if let acknowledge { entry.acknowledges = acknowledge }
         if let signature { entry.signature = signature }
         if !skill.isEmpty { entry.skills = skill.given }
@@ -166,8 +158,6 @@ private struct QueueOptions: EntryOptions {
         if let remindAfter { entry.remindAfter = remindAfter }
         if let reminder { entry.reminder = reminder }
         if let silenceAfter { entry.silenceAfter = silenceAfter }
-        if let silenceSolves { entry.silenceSolves = silenceSolves }
-        if let silenceMessage { entry.silenceMessage = silenceMessage }
         if let displayName { entry.displayName = displayName }
     }
 

@@ -5,7 +5,7 @@ import CaseClient
 
 extension CaseCommand {
     static let verbs = [
-        CommandGroup(name: "Write", subcommands: [CommentVerb.self, ScheduleReplyVerb.self, SendScheduledReplyVerb.self, CancelScheduledReplyVerb.self, AnswerWithoutTakingVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
+        CommandGroup(name: "Write", subcommands: [CommentVerb.self, ScheduleReplyVerb.self, SendScheduledReplyVerb.self, CancelScheduledReplyVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
         CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
         CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, ThanksVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, MarkSpamVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
@@ -17,7 +17,6 @@ extension CaseCommand {
         "case send-later --file": "--attach",
         "case send-scheduled-reply": "send-now",
         "case cancel-scheduled-reply": "cancel-send",
-        "case answer-without-taking --file": "--attach",
         "case note --file": "--attach",
         "case request-info --file": "--attach",
         "case forward --file": "--attach",
@@ -66,7 +65,7 @@ extension ScheduleReplyVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "send-later",
         abstract: "Reply to the customer at a later time.",
-        discussion: "You become the owner as with a reply now. The customer sees nothing until then. The reply becomes a draft if the customer writes first, or if the case gets another owner or reply, or ends. A case has one scheduled reply at a time. Needs cluster version 5.\n\nEXAMPLES\n  casectl case send-later ID \"Your parcel has left\" --at 2h\n  casectl case send-later ID \"It works again\" --at 3d --resolve"
+        discussion: "You become the owner as with a reply now. The customer sees nothing until then. The reply becomes a draft if the customer writes first, or if the case gets another owner or reply, or ends. A case has one scheduled reply at a time.\n\nEXAMPLES\n  casectl case send-later ID \"Your parcel has left\" --at 2h\n  casectl case send-later ID \"It works again\" --at 3d --resolve"
     )
     static let textHelp = "The reply."
     static let isTextRequired = true
@@ -97,25 +96,6 @@ struct CancelScheduledReplyVerb: CaseVerb {
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
         .cancelScheduledReply(entry: entry, discard: discard)
-    }
-}
-
-struct AnswerWithoutTakingVerb: CaseVerb, TextCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "answer-without-taking",
-        abstract: "As a supervisor, answer a waiting case and leave it in its queue.",
-        discussion: "Withdrawn in cluster version 5.",
-        shouldDisplay: false
-    )
-    static let textHelp = "The text."
-    static let isTextRequired = true
-    @OptionGroup var attached: FileOptions
-    var files: [String] { attached.paths }
-    @OptionGroup var copies: CopyOptions
-    @OptionGroup var target: VerbOptions
-    @OptionGroup var text: TextOptions<Self>
-    func action() throws -> CaseOperation {
-        .answerWithoutTaking(try text.read()).inCopy(copies)
     }
 }
 
@@ -158,15 +138,13 @@ struct RequestInfoVerb: CaseVerb, TextCommand {
     )
     static let textHelp = "The question."
     static let isTextRequired = true
-    @Flag(name: .customLong("keep-open"), help: .private)
-    var keepOpen: Bool = false
     @OptionGroup var attached: FileOptions
     var files: [String] { attached.paths }
     @OptionGroup var copies: CopyOptions
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
     func action() throws -> CaseOperation {
-        .requestInfo(try text.read(), keepOpen: keepOpen).inCopy(copies)
+        .requestInfo(try text.read()).inCopy(copies)
     }
 }
 

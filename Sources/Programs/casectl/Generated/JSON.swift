@@ -30,7 +30,6 @@ extension Case {
             "external_wait": externalWait,
             "resolved_at": Times.json(resolvedAtMs),
             "due_at": Times.json(dueAtMs),
-            "silence_solves": silenceSolves,
             "no_answer": noAnswer,
             "answer_due": Times.json(answerDueMs),
             "solution_due": Times.json(solutionDueMs),
@@ -749,9 +748,7 @@ extension Queue: JSONConvertible {
             "absent_time": absentTime,
             "remind_after": remindAfter,
             "reminder": JSONValue.optional(reminder),
-            "silence_after": silenceAfter,
-            "silence_solves": silenceSolves,
-            "silence_message": JSONValue.optional(silenceMessage)
+            "silence_after": silenceAfter
         ]
     }
 }

@@ -51,7 +51,7 @@ struct StatsCommand: SessionCommand {
     @Option(
         help: """
             A row for each queue, team, agent, channel or tag, slowest first, or for each hour, \
-            day, week or month. If repeated: a row for each day and combination, which takes only --days.
+            day, week or month. If repeated: a row for each interval and combination.
             """,
         transform: Grouping.parse
     )
@@ -91,18 +91,6 @@ struct StatsCommand: SessionCommand {
         by.compactMap { if case .interval(let interval) = $0 { interval } else { nil } }
     }
 
-    private var filters: ReportRequest {
-        .with {
-            ($0.queue, $0.team, $0.agent, $0.channel, $0.tag) = (queue, team, agent, channel, tag)
-        }
-    }
-
-    /// True if the daily statistics can answer, which know neither dates nor filters.
-    private var isOfLastDays: Bool {
-        intervals.allSatisfy { $0 == .day } && period == nil && from == nil
-            && filters == ReportRequest()
-    }
-
     func validate() throws {
         guard [period != nil, days != nil, from != nil].count(where: \.self) <= 1 else {
             throw ValidationError("--period, --days and --from exclude each other")
@@ -117,30 +105,18 @@ struct StatsCommand: SessionCommand {
         if busiestHours, !agent.isEmpty {
             throw ValidationError("--busiest-hours counts new cases, which have no --agent yet")
         }
-        guard by.count > 1 else { return }
-        guard isOfLastDays else {
-            throw ValidationError(
-                "a repeated --by gives a row for each day: it takes --days, and no filters"
-            )
+        if intervals.count > 1 {
+            throw ValidationError("--by takes one of hour, day, week and month")
         }
     }
 
     func run(_ session: Session) async throws {
         let output = StatsOutput(session: session, isCSV: csv)
-        func writeDays() async throws {
-            let rows = try await session.client.cases.statistics(days: days ?? 7, by: dimensions)
-            try output.write(rows, keys: [.day] + dimensions.map { .group($0) })
-        }
-        guard by.count <= 1 else { return try await writeDays() }
-        let report: CaseReport
-        do {
-            report = try await session.client.cases.report(request(session)).attributed(to: agent)
-        } catch let error as CaseClientError {
-            // A cluster that is not upgraded yet has only the rows of the last days.
-            guard error.kind == .version, isOfLastDays, !total, !busiestHours else { throw error }
-            return try await writeDays()
-        }
-        if busiestHours {
+        let report = try await session.client.cases.report(request(session)).attributed(to: agent)
+        if by.count > 1 {
+            let keys = ReportCSV.Key.series(report.interval) + dimensions.map { .group($0) }
+            try output.write(report.groups, keys: keys)
+        } else if busiestHours {
             try output.write(BusiestHours(report), of: report)
         } else if total {
             try output.writeTotal(of: report)
@@ -154,8 +130,11 @@ struct StatsCommand: SessionCommand {
     }
 
     private func request(_ session: Session) async throws -> ReportRequest {
-        var request = filters
-        (request.by, request.interval) = (dimensions.first, intervals.first)
+        var request = ReportRequest.with {
+            ($0.queue, $0.team, $0.agent, $0.channel, $0.tag) = (queue, team, agent, channel, tag)
+            $0.interval = intervals.first
+            if by.count > 1 { $0.seriesBy = dimensions } else { $0.by = dimensions.first }
+        }
         guard period != nil || from != nil else {
             (request.days, request.interval) = (days ?? 7, request.interval ?? .day)
             return request

@@ -287,12 +287,6 @@ package struct BackupCopy: Hashable, Sendable, ProtoMessage {
         self.previous = try reader.plain(3)
         self.dump = try reader.plain(4)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.dump.versionNeeded)
-        return needed
-    }
 }
 
 /// The cases that have been erased. A restore erases them again, even if it returns to a time before
@@ -324,12 +318,5 @@ package struct ErasedCases: Hashable, Sendable, ProtoMessage {
         self.ids = try reader.repeated(1)
         self.profiles = try reader.repeated(130)
         self.redactions = try reader.repeated(145)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.profiles.isEmpty { needed = max(needed, 5) }
-        if !self.redactions.isEmpty { needed = max(needed, 5) }
-        return needed
     }
 }

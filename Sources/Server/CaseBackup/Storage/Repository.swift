@@ -7,10 +7,10 @@ import Synchronization
 /// Reads and writes the objects of one backup. Each object is either encrypted or protected by a
 /// checksum, and all but those of large files have a spare. `Protocol/Specs/backup.md` specifies the format. Every method blocks its thread.
 package struct Repository: Sendable {
-    /// The first byte of a stored object, which says whether the object is encrypted.
+    /// The first byte of a stored object, which gives its format and says whether it is encrypted.
     private enum Envelope: UInt8 {
-        case plain = 1
-        case encrypted = 2
+        case plain = 3
+        case encrypted = 4
     }
 
     /// A file in the backup whose name begins with a timestamp, so that names sort by age.
@@ -188,6 +188,11 @@ package struct Repository: Sendable {
         let stored = try (copies + heads + places(of: "manifest")).compactMap(objects.get)
         guard !stored.isEmpty else {
             throw BackupError("\(location) holds no backup, or is not mounted on this machine")
+        }
+        if stored.allSatisfy({ (1..<Envelope.plain.rawValue).contains($0.first ?? 0) }) {
+            throw BackupError(
+                "\(location) holds a backup of an older format, which only the casenode that made it can read"
+            )
         }
         switch (stored.lazy.compactMap { $0.first.flatMap(Envelope.init) }.first, key.isEmpty) {
         case (.encrypted, true):

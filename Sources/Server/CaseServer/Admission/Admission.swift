@@ -61,7 +61,7 @@ final class Admission: Sendable {
             address: configuration.ownPeerAddress ?? "",
             peers: configuration.peerTargets.map(\.peerAddress).sorted(),
             mayBootstrap: configuration.mayBootstrap,
-            versionKnown: ClusterVersion(rawValue: UInt32(configuration.clusterVersionMax))
+            versionKnown: configuration.store.versionKnown
         )
         state = Mutex(State(own: own, secret: secret))
     }

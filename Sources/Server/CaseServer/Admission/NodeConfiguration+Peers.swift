@@ -30,9 +30,6 @@ extension NodeConfiguration {
                 "is required with --peers: give every node the same file, from: openssl rand -hex 32"
             )
         }
-        guard clusterVersionMax >= 5 || !mayBootstrap else {
-            throw invalid("bootstrap", "needs cluster version 5")
-        }
         let ports = 1...65_535 - SidePort.admissionOffset
         guard ports.contains(listenPort), ports.contains(RPCTarget(advertise)?.port ?? listenPort)
         else {

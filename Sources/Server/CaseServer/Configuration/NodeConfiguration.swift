@@ -1,6 +1,7 @@
 import CaseDirectory
 import NIOCore
 import Primitives
+import ReplicaStore
 
 /// The start-up configuration of one node. Cluster-wide settings (reopen window, nightly sweep,
 /// time zone) are replicated instead, and changed with `casectl settings set`.
@@ -49,8 +50,8 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var mailSecretPath = ""
     /// The number of shards in a new cluster. It cannot be changed later.
     package var shardCount = 16
-    /// The highest cluster version that this node reports as supported.
-    package var clusterVersionMax = Int(ClusterVersion.newest.rawValue)
+    /// The stores' limits and versions. No option sets them; tests add a next cluster version.
+    package var store = StoreConfiguration()
     /// Size of a log segment in bytes.
     package var logSegmentBytes = 64 << 20
     /// A shard starts a checkpoint after it has applied this many entries since the previous one.
@@ -217,16 +218,6 @@ extension NodeOption {
                 """
             ),
         ] + cluster + [
-            number(
-                "cluster-version-max",
-                "version",
-                \.clusterVersionMax,
-                Int(ClusterVersion.oldestSupported.rawValue)...Int(ClusterVersion.newest.rawValue),
-                """
-                behave like an older program that supports no higher cluster version, to rehearse \
-                an upgrade
-                """
-            ),
             number(
                 "log-segment-bytes",
                 "bytes",

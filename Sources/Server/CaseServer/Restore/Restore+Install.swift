@@ -119,7 +119,6 @@ extension Restore {
             mailboxesToSignIn: system.state.mailboxes.filter { keys.open($0.secret) == nil }.map(
                 \.address
             ),
-            versionRaised: former.version < SystemState.restoreVersion,
             tokensEnded: !outcome.keepsTokens,
             replacedData: hadData,
             adminToken: directory.adminTokenPath
@@ -136,12 +135,8 @@ extension Restore {
             id: node,
             peerAddress: address,
             clientAddress: address,
-            versionKnown: Self.version(former)
+            versionKnown: former.clusterVersion
         )
-    }
-
-    private static func version(_ former: SystemState) -> ClusterVersion {
-        max(former.clusterVersion, SystemState.restoreVersion)
     }
 
     /// Sets a restored shard's new voters. Erasures and redactions from after the restore point are
@@ -186,7 +181,7 @@ extension Restore {
         }
         let reason = "It was erased after the time to which the cluster was restored."
         let erasures: [ShardCommand] =
-            [.raiseVersion(Self.version(system))] + notes.map(\.command) + numbers
+            [.raiseVersion(system.clusterVersion)] + notes.map(\.command) + numbers
             + erased.map { Self.command(.erase(reason: reason), on: $0, key: "\($0)") }
         let commands =
             erasures + profiles.map { ShardCommand.eraseProfile($0) }
@@ -202,11 +197,9 @@ extension Restore {
         for result in try store.apply(entries) {
             guard case .answered(.refused(let refusal), _) = result.outcome else { continue }
             switch refusal {
-            // The restored case is in the Trash, or its cluster is older than redactions. The guide
-            // names both. A whole message may also have gone before its attachment.
-            case .wrongStatus(.redact, _), .wrongStatus(.note, _), .needsVersion,
-                .alreadyDone(.redact):
-                break
+            // The restored case is in the Trash, as the guide says. A whole message may also have gone
+            // before its attachment.
+            case .wrongStatus(.redact, _), .wrongStatus(.note, _), .alreadyDone(.redact): break
             default: throw refusal
             }
         }

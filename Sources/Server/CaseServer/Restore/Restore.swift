@@ -293,8 +293,6 @@ package struct RestoreReport: Encodable {
     package let lostAttachments: [String]
     /// The mailboxes whose secret this node can't decrypt.
     package let mailboxesToSignIn: [String]
-    /// True if the data had an older cluster version, which the former program needs.
-    package let versionRaised: Bool
     package let tokensEnded: Bool
     package let replacedData: Bool
     package let adminToken: String

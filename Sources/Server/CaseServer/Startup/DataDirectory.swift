@@ -64,7 +64,7 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
 ///     store/left-0000   marks a shard that was moved off this node: see `LeftShards`
 final class DataDirectory: Sendable {
     /// The directory format that this program reads and writes.
-    static let formatVersion = 4
+    static let formatVersion = 6
 
     let path: String
     let nodeID: NodeID
@@ -103,7 +103,7 @@ final class DataDirectory: Sendable {
     ///   - newNodeID: the node id to use if the directory has none yet.
     ///   - newClusterID: the 16-byte cluster id to use if the directory has none yet.
     ///   - joins: whether a new directory is for a node that joins an existing cluster.
-    /// - Throws: without changing anything, if the directory holds unrelated files, has a newer
+    /// - Throws: without changing anything, if the directory holds unrelated files, has another
     ///   format, is damaged or is in use.
     init(
         path: String,
@@ -288,6 +288,11 @@ final class DataDirectory: Sendable {
     static func lock(_ path: String) throws(DataDirectoryError) -> Int32 {
         try makeDirectoryDurably(path)
         if try isForeign(path) { throw .foreign(path: path) }
+        // Another format is refused before anything is written, even the lock file.
+        for file in ["\(path)/identity", "\(path)/restored/identity"] where access(file, F_OK) == 0
+        {
+            _ = try readIdentity(file)
+        }
         let descriptor = open(path + "/lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
         guard descriptor >= 0 else { throw .io(path: path + "/lock", reason: errorText()) }
         guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {

@@ -99,11 +99,7 @@ final class NodeAssembly: Sendable {
         recovery = ReplicaRecovery(node: directory.nodeID, log: self.log)
         let systemLocation = StoreLocation(directory: directory.storePath, name: "system")
         try recovery.finishInstallation(of: .system, at: systemLocation, .system)
-        let known = ClusterVersion(rawValue: UInt32(configuration.clusterVersionMax))
-        systemStore = try SystemStore(
-            at: systemLocation,
-            configuration: StoreConfiguration(versionKnown: known)
-        )
+        systemStore = try SystemStore(at: systemLocation, configuration: configuration.store)
         systemMachine = try SystemMachine(store: systemStore)
         let members = systemMachine.state
         clientAddress = Self.clientAddress(configuration, members, directory.nodeID)

@@ -56,8 +56,11 @@ final class ReplicaFactory: ShardFactory {
     }
 
     func machine(of shard: ShardID, at location: StoreLocation) throws -> ShardMachine {
-        let configuration = StoreConfiguration(versionKnown: parts.systemMachine.versionKnown)
-        let store = try ShardStore(at: location, shard: shard, configuration: configuration)
+        let store = try ShardStore(
+            at: location,
+            shard: shard,
+            configuration: parts.configuration.store
+        )
         let index = SearchIndex(beside: store) { [weak indexer = parts.indexer] in indexer?.wake() }
         return ShardMachine(store: store, index: index) {
             [onFailure = parts.onFailure] error in

@@ -10,8 +10,6 @@ extension CaseEntry {
 
     /// Replaces the shortened text with the mail's full text.
     mutating func unfold(to whole: String) {
-        // Keep the current text unless `whole` is longer. The full text of an older mail can be
-        // shorter, because a large raw mail may be truncated when it is stored.
         guard whole.utf8.count > text.utf8.count else { return }
         text = whole
         interaction.removeAll { $0.name == "folded" }
@@ -33,12 +31,6 @@ extension CaseEntry {
                 hasRaw: entry.hasRaw
             )
         )
-        if entry.isOlderMail {
-            text = LinkSecrets.blanked(text)
-            // Overwriting keeps every tag, which blanking may not.
-            html = String(decoding: LinkSecrets.overwritten(Array(html.utf8)), as: UTF8.self)
-            if !LayoutCost.isAffordable(html) { html = "" }
-        }
         if entry.role.isStaff, html.isEmpty, [.comment, .note, .scheduledReply].contains(kind) {
             html = ReplyFormat.html(text) ?? ""
         }
@@ -48,14 +40,6 @@ extension CaseEntry {
         for index in attachments.indices where attachments[index].isRedacted {
             attachments[index].fileName = "[redacted]"
         }
-    }
-}
-
-extension HistoryEntry {
-    /// Whether the entry is an incoming mail from before version 5. It may hold our tokens, and HTML
-    /// that is expensive to lay out.
-    var isOlderMail: Bool {
-        hasRaw && event.interaction.map { $0.channel == .email && $0.fullText == nil } == true
     }
 }
 

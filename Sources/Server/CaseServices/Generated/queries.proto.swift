@@ -28,7 +28,6 @@ enum ShardQuestion {
         16: ReadOutboundMessage.self,
         17: ListMails.self,
         18: ReadDispatch.self,
-        19: ReadStatistics.self,
         193: ReadReport.self,
         20: GetFile.self,
         21: ReadSecretKeys.self,
@@ -68,7 +67,6 @@ extension ReadFeedBounds { static let fieldNumber: UInt64 = 15 }
 extension ReadOutboundMessage { static let fieldNumber: UInt64 = 16 }
 extension ListMails { static let fieldNumber: UInt64 = 17 }
 extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
-extension ReadStatistics { static let fieldNumber: UInt64 = 19 }
 extension ReadReport { static let fieldNumber: UInt64 = 193 }
 extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
@@ -151,12 +149,6 @@ package struct GetCase: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.caller.versionNeeded)
-        return needed
-    }
 }
 
 package struct GetHistory: Hashable, Sendable, ProtoMessage {
@@ -184,12 +176,6 @@ package struct GetHistory: Hashable, Sendable, ProtoMessage {
         self.caller = try reader.plain(1)
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.caller.versionNeeded)
-        return needed
     }
 }
 
@@ -219,12 +205,6 @@ package struct VerifyCase: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.caller.versionNeeded)
-        return needed
-    }
 }
 
 package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
@@ -253,12 +233,6 @@ package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.caller.versionNeeded)
-        return needed
-    }
 }
 
 /// Reads one shard's part of a case list.
@@ -277,12 +251,6 @@ package struct ListCases: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.query = try reader.plain(1)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.query.versionNeeded)
-        return needed
     }
 }
 
@@ -311,12 +279,6 @@ package struct ReadCustomer: Hashable, Sendable, ProtoMessage {
             self.profiles = try reader.repeated(1)
             self.cases = try reader.plain(2)
         }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.cases.versionNeeded)
-            return needed
-        }
     }
 
     package var identities: [PrincipalID]
@@ -339,13 +301,6 @@ package struct ReadCustomer: Hashable, Sendable, ProtoMessage {
         self.identities = try reader.repeated(1)
         self.cases = try reader.optional(2)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.identities.isEmpty { needed = max(needed, 5) }
-        if let item = self.cases { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
 }
 
 /// Reads a case as it was created, to test a trigger. There is no answer for an erased case, or for
@@ -367,12 +322,6 @@ package struct ReadCreation: Hashable, Sendable, ProtoMessage {
 
         package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.new = try reader.plain(1)
-        }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.new.versionNeeded)
-            return needed
         }
     }
 
@@ -398,12 +347,6 @@ package struct ReadCreation: Hashable, Sendable, ProtoMessage {
         self.id = try reader.optional(1)
         self.withRaw = try reader.plain(2)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if self.id != nil { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 package struct ReadProfile: Hashable, Sendable, ProtoMessage {
@@ -422,12 +365,6 @@ package struct ReadProfile: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.id = try reader.optional(1)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if self.id != nil { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -466,12 +403,6 @@ package struct FindProfiles: Hashable, Sendable, ProtoMessage {
         guard left.inNotes == right.inNotes else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.limit.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// Asks one shard's index for a page of a full-text search.
@@ -490,12 +421,6 @@ package struct SearchTexts: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.query = try reader.plain(1)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.query.versionNeeded)
-        return needed
     }
 }
 
@@ -522,12 +447,6 @@ package struct SearchParts: Hashable, Sendable, ProtoMessage {
         package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.page = try reader.plain(1)
             self.isLimited = try reader.plain(2)
-        }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.page.versionNeeded)
-            return needed
         }
     }
 
@@ -558,13 +477,6 @@ package struct SearchParts: Hashable, Sendable, ProtoMessage {
         self.words = try reader.plain(2)
         self.textsMax = try reader.plain(3)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.query.versionNeeded)
-        if !self.textsMax.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// Reads the cases that a search has found in one shard, with their passages. Leaves out a case
@@ -591,13 +503,6 @@ package struct ReadHits: Hashable, Sendable, ProtoMessage {
         package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.hits = try reader.repeated(1)
             self.unread = try reader.optional(2)
-        }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            for item in self.hits { needed = max(needed, item.versionNeeded) }
-            if self.unread != nil { needed = max(needed, 5) }
-            return needed
         }
     }
 
@@ -637,13 +542,6 @@ package struct ReadHits: Hashable, Sendable, ProtoMessage {
         self.words = try reader.optional(4)
         self.excluded = try reader.repeated(5)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.caller.versionNeeded)
-        if !self.ids.isEmpty { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// Counts the cases in one shard that match each query.
@@ -662,12 +560,6 @@ package struct CountCases: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.queries = try reader.repeated(1)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.queries { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 }
 
@@ -693,12 +585,6 @@ package struct ReadServed: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.caller = try reader.plain(1)
         self.customers = try reader.repeated(2)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.caller.versionNeeded)
-        return needed
     }
 }
 
@@ -784,12 +670,6 @@ package struct ReadKey: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.scope = try reader.plain(1)
         self.isClients = try reader.plain(130)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.isClients.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -1011,13 +891,6 @@ package struct ReadOutboundMessage: Hashable, Sendable, ProtoMessage {
         self.copy = try reader.plain(3)
         self.viewer = try reader.optional(55)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if self.viewer != nil { needed = max(needed, 5) }
-        if let item = self.viewer { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
 }
 
 /// A message to a customer, with the case data needed to compose the mail.
@@ -1031,7 +904,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var references: [String]
         internal var isAnswer: Bool
         internal var isAutomatic: Bool
-        internal var notice: String?
+        internal var isByAI: Bool
         internal var solves: Bool
         internal var language: String?
         internal var forwarded: ForwardedMessage?
@@ -1052,7 +925,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             references: [String] = [],
             isAnswer: Bool = false,
             isAutomatic: Bool = false,
-            notice: String? = nil,
+            isByAI: Bool = false,
             solves: Bool = false,
             language: String? = nil,
             forwarded: ForwardedMessage? = nil,
@@ -1072,7 +945,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.references = references
             self.isAnswer = isAnswer
             self.isAutomatic = isAutomatic
-            self.notice = notice
+            self.isByAI = isByAI
             self.solves = solves
             self.language = language
             self.forwarded = forwarded
@@ -1096,7 +969,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             writer.optional(12, self.forwarded)
             writer.optional(11, self.language)
             writer.plain(10, self.solves)
-            writer.optional(9, self.notice)
+            writer.plain(9, self.isByAI)
             writer.plain(8, self.isAutomatic)
             writer.plain(7, self.isAnswer)
             writer.repeated(6, self.references)
@@ -1116,7 +989,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.references = try reader.repeated(6)
             self.isAnswer = try reader.plain(7)
             self.isAutomatic = try reader.plain(8)
-            self.notice = try reader.optional(9)
+            self.isByAI = try reader.plain(9)
             self.solves = try reader.plain(10)
             self.language = try reader.optional(11)
             self.forwarded = try reader.optional(12)
@@ -1138,7 +1011,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             guard left.references.hasSameBytes(as: right.references) else { return false }
             guard left.isAnswer == right.isAnswer else { return false }
             guard left.isAutomatic == right.isAutomatic else { return false }
-            guard left.notice.hasSameBytes(as: right.notice) else { return false }
+            guard left.isByAI == right.isByAI else { return false }
             guard left.solves == right.solves else { return false }
             guard left.language.hasSameBytes(as: right.language) else { return false }
             guard left.forwarded == right.forwarded else { return false }
@@ -1150,19 +1023,6 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             guard left.articleID.hasSameBytes(as: right.articleID) else { return false }
             guard left.articleTitle.hasSameBytes(as: right.articleTitle) else { return false }
             return true
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.record.versionNeeded)
-            needed = max(needed, self.mail.versionNeeded)
-            if let item = self.forwarded { needed = max(needed, item.versionNeeded) }
-            for item in self.history { needed = max(needed, item.versionNeeded) }
-            if let item = self.answered { needed = max(needed, item.versionNeeded) }
-            for item in self.replies { needed = max(needed, item.versionNeeded) }
-            if !self.articleID.isProtoDefault { needed = max(needed, 5) }
-            if !self.articleTitle.isProtoDefault { needed = max(needed, 5) }
-            return needed
         }
     }
 
@@ -1208,11 +1068,10 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.isAutomatic }
         _modify { Box.makeUnique(&box); yield &box.value.isAutomatic }
     }
-    /// Set if an AI agent wrote the mail. Older nodes append this English notice; newer ones translate
-    /// their own.
-    package var notice: String? {
-        get { box.value.notice }
-        _modify { Box.makeUnique(&box); yield &box.value.notice }
+    /// True if an AI agent wrote the mail.
+    package var isByAI: Bool {
+        get { box.value.isByAI }
+        _modify { Box.makeUnique(&box); yield &box.value.isByAI }
     }
     /// True if the message carries a solution that awaits the customer's response.
     package var solves: Bool {
@@ -1274,7 +1133,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         references: [String] = [],
         isAnswer: Bool = false,
         isAutomatic: Bool = false,
-        notice: String? = nil,
+        isByAI: Bool = false,
         solves: Bool = false,
         language: String? = nil,
         forwarded: ForwardedMessage? = nil,
@@ -1286,7 +1145,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         articleID: String = "",
         articleTitle: String = ""
     ) {
-        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, notice: notice, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies, articleID: articleID, articleTitle: articleTitle))
+        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, isByAI: isByAI, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies, articleID: articleID, articleTitle: articleTitle))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1294,7 +1153,6 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// Lists one shard's mails that await delivery.
@@ -1335,31 +1193,6 @@ package struct ReadDispatch: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads one shard's part of the statistics.
-package struct ReadStatistics: Hashable, Sendable, ProtoMessage {
-    package var query: StatisticsQuery
-
-    package init(
-        _ query: StatisticsQuery
-    ) {
-        self.query = query
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.query)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.query = try reader.plain(1)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.query.versionNeeded)
-        return needed
-    }
-}
-
 /// Reads one shard's part of a report, from one snapshot.
 package struct ReadReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package struct Answer: Hashable, Sendable, ProtoMessage {
@@ -1383,13 +1216,6 @@ package struct ReadReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.series = try reader.repeated(1)
             self.groups = try reader.repeated(2)
         }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            for item in self.series { needed = max(needed, item.versionNeeded) }
-            for item in self.groups { needed = max(needed, item.versionNeeded) }
-            return needed
-        }
     }
 
     struct Fields: Hashable, Sendable {
@@ -1412,13 +1238,6 @@ package struct ReadReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.series = try reader.plain(1)
             self.groups = try reader.optional(2)
-        }
-
-        internal var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.series.versionNeeded)
-            if let item = self.groups { needed = max(needed, item.versionNeeded) }
-            return needed
         }
     }
 
@@ -1445,7 +1264,6 @@ package struct ReadReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-    package var versionNeeded: ClusterVersion { box.value.versionNeeded }
 }
 
 /// The statistics of one group.
@@ -1469,13 +1287,6 @@ package struct StatisticsRow: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.group = try reader.plain(1)
         self.figures = try reader.plain(2)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.group.versionNeeded)
-        needed = max(needed, self.figures.versionNeeded)
-        return needed
     }
 }
 
@@ -1539,12 +1350,6 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
         guard left.at == right.at else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        for item in self.files { needed = max(needed, item.versionNeeded) }
-        return needed
-    }
 }
 
 /// Reads a chunk of a file that is attached to a history entry.
@@ -1574,12 +1379,6 @@ package struct GetFile: Hashable, Sendable, ProtoMessage {
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.caller.versionNeeded)
-        return needed
-    }
 }
 
 /// Requests the keys that a node uses to encrypt mailbox credentials. The node responds without
@@ -1599,12 +1398,6 @@ package struct ReadSecretKeys: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.asker = try reader.plain(1)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.asker.isProtoDefault { needed = max(needed, 3) }
-        return needed
     }
 }
 
@@ -1693,12 +1486,6 @@ package struct CountHeld: Hashable, Sendable, ProtoMessage {
         self.latest = try reader.plain(1)
         self.now = try reader.plain(2)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.now.isProtoDefault { needed = max(needed, 4) }
-        return needed
-    }
 }
 
 /// Gives a node a hint for its watches of a live chat. The node responds without reading a store.
@@ -1734,12 +1521,6 @@ package struct PassHint: Hashable, Sendable, ProtoMessage {
         self.outline = try reader.plain(2)
         self.hint = try reader.plain(3)
         self.by = try reader.optional(4)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.outline.versionNeeded)
-        return needed
     }
 }
 
@@ -1796,12 +1577,6 @@ package struct CountAssisted: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.firstDay = try reader.plain(1)
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.firstDay.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// Lists the cases with one `AssistanceMark`, newest first, for a supervisor.
@@ -1852,12 +1627,6 @@ package struct ListAssisted: Hashable, Sendable, ProtoMessage {
         guard left.limit == right.limit else { return false }
         return true
     }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.firstDay.isProtoDefault { needed = max(needed, 5) }
-        return needed
-    }
 }
 
 /// Reads the questions of the newest cases that no article has answered, for a supervisor.
@@ -1882,12 +1651,6 @@ package struct ReadOpenQuestions: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.firstDay = try reader.plain(1)
         self.limit = try reader.plain(2)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.firstDay.isProtoDefault { needed = max(needed, 5) }
-        return needed
     }
 }
 
@@ -1915,12 +1678,6 @@ package struct ReadNotifications: Hashable, Sendable, ProtoMessage {
             self.actor = try reader.plain(1)
             self.after = try reader.plain(2)
         }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            needed = max(needed, self.actor.versionNeeded)
-            return needed
-        }
     }
 
     package var recipients: [ReadNotifications.Recipient]
@@ -1943,13 +1700,6 @@ package struct ReadNotifications: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.recipients = try reader.repeated(1)
         self.through = try reader.plain(2)
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        if !self.recipients.isEmpty { needed = max(needed, 5) }
-        for item in self.recipients { needed = max(needed, item.versionNeeded) }
-        return needed
     }
 }
 
@@ -2049,12 +1799,6 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage {
             self.hasMore = try reader.plain(2)
             self.event = try reader.optional(3)
         }
-
-        package var versionNeeded: ClusterVersion {
-            var needed = ClusterVersion.first
-            if let item = self.event { needed = max(needed, item.versionNeeded) }
-            return needed
-        }
     }
 
     package var caller: Actor
@@ -2090,11 +1834,5 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage {
         guard left.after == right.after else { return false }
         guard left.events.hasSameBytes(as: right.events) else { return false }
         return true
-    }
-
-    package var versionNeeded: ClusterVersion {
-        var needed = ClusterVersion.first
-        needed = max(needed, self.caller.versionNeeded)
-        return needed
     }
 }

@@ -75,8 +75,6 @@ package struct IncomingContact: Equatable, Sendable {
     package var html = ""
     /// The contents of the attachments, keyed by digest.
     package var files: [SHA256Digest: [UInt8]] = [:]
-    /// Whether the cluster's version can store `fullText` beside a shorter `text`.
-    package var storesFullText = true
     /// The time at which an email reached its mailbox, according to the mail server. The mailbox's
     /// reader sets it, because the raw bytes do not prove it.
     package var arrivedAt: Timestamp?

@@ -85,7 +85,7 @@ struct EdgeTests {
         // This is the web server's first call to the node's API, so it opens a new connection and
         // sees the renewed certificate.
         let admin = try Browser(port: local, token: try nodes[1].adminToken)
-        #expect(try admin.status("/people") == "200")
+        #expect(try admin.status("/settings/people") == "200")
         for node in nodes { try await node.stop() }
     }
 

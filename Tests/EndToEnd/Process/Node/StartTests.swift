@@ -96,7 +96,7 @@ struct StartTests {
         #expect(before.changes(to: try FileTree(data)) == [], "\(words)")
     }
 
-    @Test func foreignAndNewerDirectoriesAreLeftAlone() async throws {
+    @Test func foreignOlderAndNewerDirectoriesAreLeftAlone() async throws {
         var foreign = try NodeProcess.Options()
         foreign.dataDirectory = foreign.directory.path
         try foreign.directory.write("sun", to: "holiday.jpg")
@@ -111,11 +111,11 @@ struct StartTests {
             try #require(text.contains(old))
             try Data(text.replacing(old, with: new).utf8).write(to: URL(filePath: identity))
         }
-        try rewrite("format 4", "format 5")
+        try rewrite("format 6", "format 7")
         try await refuse(options, "run a newer casenode")
-        try rewrite("format 4", "format 1")
+        try rewrite("format 6", "format 4")
         try await refuse(options, "run the casenode that made it")
-        try rewrite("format 4", "shape 2")
+        try rewrite("format 6", "shape 2")
         try await refuse(options, "has no format")
         try rewrite("casecluster data directory", "somebody's directory")
         try await refuse(options, "holds unrelated files")

@@ -17,7 +17,7 @@ def send(path, **form):
 
 
 send("/signin", token=token, key="clock")
-question = re.search(r'id="clock".*?</section>', send("/people"), re.S)
+question = re.search(r'id="clock".*?</section>', send("/settings/people"), re.S)
 assert question, "nobody is asked"
 ahead = re.search(r'name="ahead" value="(\d+)"', question[0])[1]
 after = send("/people/clock", ahead=ahead, answer=answer)

@@ -4,6 +4,16 @@ import Testing
 /// Tests that misheard or mistyped case IDs are detected, and that a shard never issues the same ID
 /// twice.
 @Suite struct CaseIDTests {
+    @Test func idsKeepTheirTimeAndOrderFrom2000Until2348() {
+        let seconds: [Int64] = [946_684_800, 1_262_304_000, 1_798_761_600, 11_928_470_400]
+        let times = seconds.map { Timestamp(millisecondsSince1970: $0 * 1_000) }
+        let ids = times.map { CaseID.next(after: nil, at: $0, in: ShardID(1_023)) }
+        let texts = ids.map(\.description)
+        #expect(ids.map(\.madeAt) == times)
+        #expect(ids == ids.sorted() && texts == texts.sorted())
+        #expect(texts.compactMap { CaseID($0) } == ids)
+    }
+
     private static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ")
 
     private func random(_ generator: inout SeededGenerator) -> CaseID {

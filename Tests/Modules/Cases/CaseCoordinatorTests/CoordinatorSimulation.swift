@@ -134,7 +134,7 @@ struct CoordinatorSimulation {
         let position = Int(shard.rawValue)
         var command = command
         switch command {
-        case .sweep(let epoch, let asOf, _):
+        case .sweep(let epoch, let asOf, _, _, _):
             command = .sweep(epoch: epoch, asOf: asOf, limit: pageMax)
         case .archivePage(let epoch, let night, let boundary, _):
             command = .archivePage(epoch: epoch, night: night, boundary: boundary, limit: pageMax)

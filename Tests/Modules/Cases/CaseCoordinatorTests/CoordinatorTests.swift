@@ -76,7 +76,7 @@ import Testing
         let epoch = Epoch(incarnation: 1, term: Term(1))
         var (planner, attempts) = (SweepPlanner(epoch: epoch, shardCount: 40), UInt64(0))
         let effects = planner.announced(ShardID(3), dueAt: .zero, &attempts)
-        guard case .send(_, .sweep(_, _, let limit), _)? = effects.first else {
+        guard case .send(_, .sweep(_, _, let limit, _, _), _)? = effects.first else {
             Issue.record("no sweep in \(effects)")
             return
         }
@@ -118,7 +118,7 @@ import Testing
             let now = Timestamp(rawValue: 1_000 + tick * 100)
             var effects = sweeps.tick(now: now, &attempts)
             while let effect = effects.popLast() {
-                guard case .send(_, .sweep(_, let asOf, _), let attemptID) = effect else {
+                guard case .send(_, .sweep(_, let asOf, _, _, _), let attemptID) = effect else {
                     continue
                 }
                 asked += 1

@@ -41,7 +41,7 @@ import Testing
                 if now == agrees { skew = .seconds(0) }
                 var effects = coordinator.step(.tick(now: now, state: cluster.state, zone: .utc))
                 while let effect = effects.popLast() {
-                    guard case .send(_, .sweep(_, let asOf, _), let attemptID) = effect else {
+                    guard case .send(_, .sweep(_, let asOf, _, _, _), let attemptID) = effect else {
                         continue
                     }
                     let answer = ShardAnswer(sweep(asOf: asOf, now: now))

@@ -10,13 +10,6 @@ import Testing
     private let eva = PrincipalID("eva")
     private let sam = PrincipalID("sam")
 
-    private func founded(version: ClusterVersion = .newest) -> TestCluster {
-        var (cluster, founding) = (TestCluster(), TestCluster.founding())
-        founding.members[0].versionKnown = version
-        cluster.must(.initialize(founding))
-        return cluster
-    }
-
     private func person(
         _ id: PrincipalID,
         _ role: Role = .agent,
@@ -66,7 +59,7 @@ import Testing
 
     @Test(arguments: [Role.agent, .supervisor, .reviewer])
     func permissionAllowsWhatTheRoleAdminMay(role: Role) {
-        var cluster = founded()
+        var cluster = TestCluster.founded()
         let commands: [SystemCommand] = [
             .putTeam(TeamRecord(id: TeamID("t"))), .setSettings([NamedValue("centre-name", "T")]),
             .issueToken(token("t1", .access)), .putPrincipal(person(eva, role, isAdmin: true)),
@@ -81,7 +74,7 @@ import Testing
 
     @Test(arguments: [Role.requester, .aiAgent, .intake])
     func onlyStaffHaveThePermissionOrAnAddress(role: Role) {
-        var cluster = founded()
+        var cluster = TestCluster.founded()
         for entry in [person(eva, role, isAdmin: true), person(eva, role, email: "e@example.com")] {
             #expect(cluster.apply(.putPrincipal(entry)).refusal != nil)
         }
@@ -95,7 +88,7 @@ import Testing
             .putPrincipal(person(eva, .reviewer, isAdmin: true, email: address)),
         ]
         for loss in losses {
-            var cluster = founded()
+            var cluster = TestCluster.founded()
             cluster.must(.putPrincipal(person(eva, isAdmin: true, email: address)))
             #expect(cluster.apply(loss, by: eva).refusal == .lastAdmin)
             var byScript = cluster
@@ -106,7 +99,7 @@ import Testing
     }
 
     @Test func tokenOnDiskStaysAWayIn() {
-        var cluster = founded()
+        var cluster = TestCluster.founded()
         cluster.must(.putPrincipal(person(eva, isAdmin: true)), .issueToken(token("t1", .access)))
         #expect(cluster.apply(.removePrincipal(TestCluster.admin), by: eva).refusal == .lastAdmin)
         #expect(cluster.apply(.revokeToken("t-root"), by: eva).refusal == .lastAdmin)
@@ -115,7 +108,7 @@ import Testing
     // MARK: Staff addresses
 
     @Test func addressFindsOnePersonInAnyLetterCase() throws {
-        var cluster = founded()
+        var cluster = TestCluster.founded()
         cluster.must(.putPrincipal(person(eva, email: "Eva@Example.com")))
         #expect(try cluster.reloaded().staff(withEmail: "EVA@example.com")?.id == eva)
         let second = SystemCommand.putPrincipal(person(sam, email: "eva@example.COM"))
@@ -130,7 +123,7 @@ import Testing
         let staff = SystemCommand.putPrincipal(person(eva, email: address))
         for own in [queue(mailbox.address), .putMailbox(mailbox, queue: QueueID("default"))] {
             for (first, second) in [(own, staff), (staff, own)] {
-                var cluster = founded()
+                var cluster = TestCluster.founded()
                 cluster.must(first)
                 guard case .inUse = cluster.apply(second).refusal else {
                     Issue.record("\(second) is not refused after \(first)")
@@ -141,7 +134,7 @@ import Testing
     }
 
     @Test func correctedAddressEndsTheInvitationAndItsSession() {
-        var cluster = founded()
+        var cluster = TestCluster.founded()
         cluster.must(
             .putPrincipal(person(eva, email: "typo@example.com")),
             .issueToken(token("used", .signIn)),
@@ -156,8 +149,8 @@ import Testing
     // MARK: The first account
 
     @Test func firstAccountIsAddedOnceWithItsTeamAndCompany() throws {
-        var cluster = founded()
-        #expect(cluster.state.awaitsSetup && !founded(version: 4).state.awaitsSetup)
+        var cluster = TestCluster.founded()
+        #expect(cluster.state.awaitsSetup)
         cluster.must(setUp(), session("s1", from: "first"))
         let state = try cluster.reloaded()
         #expect(state == cluster.state && !state.awaitsSetup)
@@ -168,14 +161,14 @@ import Testing
     }
 
     @Test func refusedSetupChangesNothing() {
-        var cluster = founded()
+        var cluster = TestCluster.founded()
         let before = cluster.state
         #expect(cluster.apply(setUp(company: String(repeating: "x", count: 300))).refusal != nil)
         #expect(cluster.state == before)
     }
 
     @Test func anyAccountEndsSetupForGood() {
-        var cluster = founded()
+        var cluster = TestCluster.founded()
         cluster.must(.putPrincipal(person(sam)))
         #expect(cluster.apply(setUp()).refusal == .alreadyInitialized)
         cluster.must(.removePrincipal(sam))
@@ -185,7 +178,7 @@ import Testing
     // MARK: Renewal
 
     @Test func onlyALiveSessionFromALinkIsRenewed() {
-        var cluster = founded()
+        var cluster = TestCluster.founded()
         cluster.must(
             .putPrincipal(person(eva)),
             .issueToken(token("link", .signIn)),

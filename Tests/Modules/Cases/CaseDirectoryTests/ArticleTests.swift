@@ -14,8 +14,6 @@ import Testing
 
     init() {
         cluster.must(
-            .reportVersion(NodeID(1), known: 5),
-            .raiseClusterVersion(5),
             .putPrincipal(.agent("eva")),
             .putPrincipal(DirectoryEntry(id: sam, role: .supervisor, teams: [TeamID("default")])),
             .putPrincipal(DirectoryEntry(id: bot, role: .aiAgent, queues: [QueueID("default")]))

@@ -10,15 +10,11 @@ import Testing
     private var cluster = TestCluster.founded()
 
     init() {
-        cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5))
         cluster.must(.setSettings([NamedValue("mail-domains", "help.acme.example")]))
     }
 
-    @Test mutating func theUpgradeAddsTheSpamFilterOnce() throws {
-        #expect(TestCluster.founded().state.triggers.isEmpty)
+    @Test func aNewClusterHasTheSpamFilter() throws {
         #expect(try cluster.reloaded().triggers.map(\.header) == ["X-Spam-Flag"])
-        cluster.must(.removeTrigger("Spam filter"), .raiseClusterVersion(5))
-        #expect(cluster.state.triggers.isEmpty)
     }
 
     @Test func aTypedSenderHasOneSpelling() {

@@ -32,7 +32,6 @@ import Testing
                 team: TeamID("t"),
                 recipients: ["a@b"],
                 requiredSkills: ["sv"],
-                commentPends: true,
                 aiSendsUnseen: true,
                 isAIFirst: true
             )

@@ -8,8 +8,6 @@ import Testing
 @Suite struct CustomFieldTests {
     private var cluster = TestCluster.founded()
 
-    init() { cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5)) }
-
     @Test mutating func aNewFieldComesLastAndAChangeKeepsItsKindAndPosition() throws {
         cluster.must(
             .putField(CustomFieldRecord(name: "total", kind: .number, position: 7)),

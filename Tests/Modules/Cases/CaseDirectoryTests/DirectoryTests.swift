@@ -16,8 +16,7 @@ import Testing
                     id: QueueID("faktura"),
                     team: TeamID("kundtjänst"),
                     recipients: ["Faktura@Example.com", "+46 8-123 45 67", "widget:shop"],
-                    requiredSkills: ["sv", "billing", "sv"],
-                    commentPends: true
+                    requiredSkills: ["sv", "billing", "sv"]
                 )
             )
         )
@@ -45,27 +44,6 @@ import Testing
         #expect(
             state.queueFacts(forRecipients: ["shop"], channel: .chat)?.team.rawValue == "kundtjänst"
         )
-    }
-
-    /// The list of queues in which a reply makes a case pending (`commentPends`) is copied into
-    /// every command. It must therefore be up to date and in the same order on all nodes.
-    @Test func queuesWithCommentPendsAreKeptSorted() {
-        var cluster = TestCluster.founded()
-        cluster.must(.putTeam(TeamRecord(id: TeamID("a"))))
-        func put(_ id: String, _ pends: Bool) {
-            let queue = WorkQueue(id: QueueID(id), team: TeamID("a"), commentPends: pends)
-            cluster.must(.putQueue(queue))
-        }
-        var kept: [String] { cluster.state.queuesWhereCommentPends.map(\.rawValue) }
-        for id in ["m", "ö", "b", "z"] { put(id, true) }
-        put("k", false)
-        #expect(kept == ["b", "m", "z", "ö"])
-        put("m", false)
-        put("k", true)
-        put("z", true)
-        #expect(kept == ["b", "k", "z", "ö"])
-        cluster.must(.removeQueue(QueueID("b")))
-        #expect(kept == ["k", "z", "ö"])
     }
 
     /// An AI agent may send replies without review only in queues that allow this.

@@ -50,7 +50,7 @@ import Testing
         ("member.id", { $0.members[0].id = .none }),
         ("member.peer_address", { $0.members[0].peerAddress = "nowhere" }),
         ("member.client_address", { $0.members[0].clientAddress = "host:0" }),
-        ("member.version_known", { $0.members[0].versionKnown = 0 }),
+        ("member.version_known", { $0.members[0].versionKnown = 5 }),
         ("admin", { $0.admin = PrincipalID("") }),
         ("admin_token.principal", { $0.adminToken.principal = PrincipalID("other") }),
         ("token.expires_at", { $0.adminToken.expiresAt = .zero }),
@@ -140,20 +140,33 @@ import Testing
     }
 
     @Test func raisingTheVersionNeedsSupportFromAllNodes() {
+        let next = ClusterVersion(rawValue: ClusterVersion.first.rawValue + 1)
         var cluster = TestCluster.founded(nodes: 2)
-        let early = cluster.apply(.raiseClusterVersion(2)).refusal
-        #expect(early == .versionUnknown(to: NodeID(1), known: 1))
+        let early = cluster.apply(.raiseClusterVersion(next)).refusal
+        #expect(early == .versionUnknown(to: NodeID(1), known: .first))
         for id in UInt64(1)...2 {
             var member = TestCluster.member(id)
-            member.versionKnown = 2
+            member.versionKnown = next
             cluster.must(.updateMember(member))
         }
-        cluster.must(.raiseClusterVersion(2), .raiseClusterVersion(2))
-        #expect(cluster.state.cluster?.version == 2)
+        cluster.must(.raiseClusterVersion(next), .raiseClusterVersion(next))
+        #expect(cluster.state.cluster?.version == next)
         let old = cluster.apply(.addMember(TestCluster.member(3))).refusal
-        #expect(old == .versionUnknown(to: NodeID(3), known: 1))
-        let down = cluster.apply(.raiseClusterVersion(1)).refusal
-        #expect(down == .invalid(field: "version", reason: "never falls; it is 2"))
+        #expect(old == .versionUnknown(to: NodeID(3), known: .first))
+        let down = cluster.apply(.raiseClusterVersion(.first)).refusal
+        #expect(down == .invalid(field: "version", reason: "never falls; it is \(next)"))
+    }
+
+    @Test func aNodeOfAnOlderFormatNeitherFoundsNorJoinsNorIsJoined() {
+        let own = Introduction(address: "a:1", peers: ["a:1", "b:1"], mayBootstrap: true)
+        var old = Introduction(address: "b:1", peers: own.peers, versionKnown: 5)
+        let reason = "b:1 runs a casenode with an older data format"
+        #expect(JoinStep(own, answers: [old]) == .wait(reason))
+        let decision = AdmissionDecision(on: old, own: nil, TestCluster.founded().state) { _ in true
+        }
+        #expect(decision == .wait(reason))
+        old.cluster = [1]
+        #expect(JoinStep(own, answers: [old]) == .wait(reason))
     }
 
     @Test func shardMapIgnoresOutdatedReports() throws {

@@ -18,7 +18,6 @@ import Testing
             secret: [7]
         )
         webhook.progress = .init(incarnation: 1, positions: [5, 5])
-        cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5))
         cluster.must(.putPrincipal(.agent("eva")), .putWebhook(webhook))
     }
 

@@ -9,8 +9,6 @@ import Testing
 @Suite struct MacroTests {
     private var cluster = TestCluster.founded()
 
-    init() { cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5)) }
-
     private func macro(_ text: String, _ steps: MacroStep...) -> SystemCommand {
         .putReply(
             CannedReply(name: "M", text: text, steps: steps.isEmpty ? nil : MacroSteps(steps))
@@ -55,10 +53,6 @@ import Testing
             return
         }
         cluster.must(macro(""), .removeQueue(queue))
-    }
-
-    @Test func onlyStepsNeedVersion5() {
-        #expect(macro("Hi").versionNeeded < 5 && macro("Hi", .addTag("a")).versionNeeded == 5)
     }
 
     @Test func aNameThatCouldBecomeALinkIsNotFilledIn() {

@@ -10,7 +10,6 @@ import Testing
     private var cluster = TestCluster.founded()
 
     init() {
-        cluster.must(.reportVersion(NodeID(1), known: .newest), .raiseClusterVersion(.newest))
         var entry = DirectoryEntry.agent("anna")
         entry.email = "anna@example.com"
         cluster.must(.putPrincipal(entry), .putPrincipal(.agent("bo")))

@@ -16,19 +16,9 @@ import Testing
         #expect(throws: SystemRefusal.self) { try settings.set("erase-after", to: period) }
     }
 
-    @Test func olderClusterVersionRejectsTheEraseAfterSetting() {
-        var cluster = TestCluster.founded()
-        let refusal = cluster.apply(Self.set("never")).refusal
-        #expect(refusal == .notFound(field: "setting", id: "erase-after"))
-        #expect(!cluster.state.settings.rawValue.values.contains { $0.name == "erase-after" })
-    }
-
     @Test func wrongPeriodOrClockErasesNoExtraCasesForSevenNights() {
         var cluster = TestCluster.founded()
-        for member in cluster.state.activeMembers {
-            cluster.must(.reportVersion(member.id, known: 4))
-        }
-        cluster.must(.raiseClusterVersion(4), Self.set("10y"))
+        cluster.must(Self.set("10y"))
         /// Runs the nightly job. Returns the age in days above which the job erases cases.
         func night(after days: Int64 = 1) -> Int64? {
             cluster.now = cluster.now + .days(days)

@@ -85,10 +85,6 @@ import Testing
 
     @Test func eachWayOfScoringHasItsThreshold() throws {
         var cluster = TestCluster.founded()
-        for member in cluster.state.activeMembers {
-            cluster.must(.reportVersion(member.id, known: 5))
-        }
-        cluster.must(.raiseClusterVersion(5))
         func set(_ text: String) -> SystemCommand {
             .setSettings([NamedValue("ai-threshold", text)])
         }
@@ -103,21 +99,10 @@ import Testing
         #expect([.pieces, .mixed].map(settings.aiThreshold) == [125, 200])
     }
 
-    @Test func mailRelayTakesADirectoryFromVersion5() throws {
+    @Test func mailRelayTakesADirectory() throws {
         var cluster = TestCluster.founded()
         func set(_ path: String) -> SystemCommand { .setSettings([NamedValue("mail-relay", path)]) }
-        // Release 1.0.0 stores these words, so a replica beside it must store them too.
-        let words =
-            "takes smtp://HOST:PORT or smtps://HOST:PORT, with USER@ before the host to sign in, or nothing"
-        for path in ["/srv/outbox", "outbox"] {
-            #expect(
-                cluster.apply(set(path)).refusal == .invalid(field: "mail-relay", reason: words)
-            )
-        }
-        for member in cluster.state.activeMembers {
-            cluster.must(.reportVersion(member.id, known: 5))
-        }
-        cluster.must(.raiseClusterVersion(5), set("/srv/outbox"))
+        cluster.must(set("/srv/outbox"))
         for path in ["outbox", "/srv\0/outbox"] { #expect(cluster.apply(set(path)).refusal != nil) }
         #expect(try cluster.reloaded().settings.mailRelay == "/srv/outbox")
     }

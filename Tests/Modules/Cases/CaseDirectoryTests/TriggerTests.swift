@@ -11,8 +11,6 @@ import Testing
 
     init() {
         cluster.must(
-            .reportVersion(NodeID(1), known: 5),
-            .raiseClusterVersion(5),
             .putTeam(TeamRecord(id: TeamID("money"))),
             .putQueue(WorkQueue(id: QueueID("billing"), team: TeamID("money"))),
             .putField(CustomFieldRecord(name: "plan")),

@@ -8,8 +8,6 @@ import Testing
 @Suite struct WidgetTests {
     private var cluster = TestCluster.founded()
 
-    init() { cluster.must(.reportVersion(NodeID(1), known: 5), .raiseClusterVersion(5)) }
-
     @Test mutating func aWidgetIsStoredInCanonicalFormAndKeepsItsKey() throws {
         var widget = WidgetRecord(name: "shop", queue: QueueID(""), signingKey: [7])
         cluster.must(.putWidget(widget))

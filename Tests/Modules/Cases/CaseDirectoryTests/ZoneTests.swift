@@ -114,11 +114,10 @@ import Testing
         ]
         for (name, midnight, hours) in cases {
             let noon = Timestamp(millisecondsSince1970: (midnight + 43_200) * 1_000)
-            let days = zone.days(2, through: noon)
-            #expect(days.count == 3)
-            #expect(days[1].name == name)
-            #expect(days[2].start.rawValue - days[1].start.rawValue == hours * 3_600_000)
-            #expect(days[1].start.rawValue - days[0].start.rawValue == 24 * 3_600_000)
+            let day = zone.day(at: noon)
+            #expect(day.date == name)
+            let lengths = [day.previous, day].map(zone.times).map { $0.upperBound - $0.lowerBound }
+            #expect(lengths == [.days(1), .seconds(hours * 3_600)])
         }
     }
 

@@ -160,7 +160,6 @@ enum Fixture {
         case .automaticReply: return .automaticReply(CaseMessage(text: "on holiday"))
         case .note: return .note("look here")
         case .draft: return .draft("Change the fuse.")
-        case .answerWithoutTaking: return .answerWithoutTaking("We look into it.")
         case .assign: return .assign(freeAgent)
         case .accept: return .accept
         case .decline: return .decline(reason: "busy")
@@ -291,14 +290,10 @@ extension CaseRecord {
         return record
     }
 
-    /// A copy of this case in which the customer has replied to a solution from five days ago.
+    /// A copy of this case in which the customer has replied to a solution.
     var answeredAfterSolution: CaseRecord {
         var record = self
-        record.answeredSolution = AnsweredSolution(
-            at: Fixture.now + .days(-5),
-            reopenWindow: .days(7),
-            after: 0
-        )
+        record.isSolutionAnswered = true
         return record
     }
 }

@@ -232,23 +232,18 @@ struct RandomValues {
         record.lastWordAt = maybe { $0.time() }
         record.undelivered = limit()
         record.solutionAfter = number()
-        record.answeredSolution = maybe {
-            AnsweredSolution(at: $0.time(), reopenWindow: .days(7), after: $0.number())
-        }
+        record.isSolutionAnswered = flag()
         record.isRejected = flag()
         record.noReply = maybe {
             NoReplyWait(
                 since: $0.time(),
-                solvedFor: .days(7),
                 remindAt: $0.time(),
                 mailDomain: $0.text()
             )
         }
         record.isForged = flag()
         record.isUnanswered = flag()
-        record.closesNotBefore = maybe { $0.time() }
         record.answers = limit()
-        record.hasAskedTwice = flag()
         record.hasSpoken = flag()
         record.wasHandedOn = flag()
         record.dueAt = maybe { $0.time() }
@@ -297,9 +292,7 @@ struct RandomValues {
     mutating func noReply() -> NoReplyRule {
         NoReplyRule(
             remindsAfter: maybe { .seconds(Int64($0.below(100))) },
-            reminder: text(),
-            solves: flag(),
-            farewell: text()
+            reminder: text()
         )
     }
 
@@ -337,7 +330,6 @@ struct RandomValues {
         case .scheduleReply: .scheduleReply(text: text(), sendAt: time(), resolves: flag())
         case .cancelScheduledReply: .cancelScheduledReply(entry: number(), discard: flag())
         case .holdReply: .holdReply(pick(HoldReason.allCases))
-        case .answerWithoutTaking: .answerWithoutTaking(text())
         case .assign: .assign(agentFacts())
         case .decline: .decline(reason: text())
         case .escalate: .escalate(reason: text(), target: target(), summary: text())
@@ -348,7 +340,7 @@ struct RandomValues {
         case .review: .review(Review(mark: limit(), remarks: text()))
         case .followQueue: .followQueue(team())
         case .park: .park(reason: text(), until: maybe { $0.time() })
-        case .requestInfo: .requestInfo(question: text(), keepsOpen: flag())
+        case .requestInfo: .requestInfo(question: text())
         case .waitForExternal: .waitForExternal(party: text(), reason: text())
         case .proposeSolution: .proposeSolution(note: text(), message: text())
         case .acceptSolution: .acceptSolution(words: text())
@@ -386,7 +378,6 @@ struct RandomValues {
             expectedVersion: maybe { $0.number() },
             salt: bytes(16),
             reopenWindow: TimeSpan(milliseconds: Int64(bitPattern: random.next())),
-            queuesWhereCommentPends: list { $0.queue() },
             escalationQueue: maybe { $0.queueFacts() },
             mail: maybe { $0.mailFacts() },
             assignment: maybe { $0.assignmentFacts() },
@@ -424,7 +415,7 @@ struct RandomValues {
         case 5: .noteAdded(text: text(), interaction: maybe { $0.interaction() })
         case 6: .escalated(escalation())
         case 7: .parked(reason: text(), until: maybe { $0.time() })
-        case 8: .waiting(pendingReason(), solvedFor: maybe { _ in .days(7) })
+        case 8: .waiting(pendingReason())
         case 9: .assignedFrom(status(), until: maybe { $0.time() })
         case 10: .declined(by: principal())
         case 11: .resolved(at: time(), dueAt: time())

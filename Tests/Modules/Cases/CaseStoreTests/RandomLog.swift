@@ -49,7 +49,7 @@ struct RandomLog {
             answers.append(nil)
             return
         }
-        if hasMerges, naive.version == .newest, chance(of: 35), addMergeStep() { return }
+        if hasMerges, chance(of: 35), addMergeStep() { return }
         add(draw())
     }
 
@@ -113,7 +113,6 @@ struct RandomLog {
     }
 
     private mutating func draw() -> ShardCommand {
-        if hasChats || hasMerges, naive.version < .newest { return .raiseVersion(.newest) }
         if hasChats, chance(of: 35) { return drawChat() }
         if let record = naive.cases.last(where: { !$0.mentions.isEmpty }), chance(of: 2) {
             return .readMention(
@@ -166,9 +165,7 @@ struct RandomLog {
     }
 
     private mutating func drawAction() -> CaseCommand {
-        var action = drawCaseAction()
-        // A node proposes no action that its cluster's version lacks.
-        while action.versionNeeded > naive.version { action = drawCaseAction() }
+        let action = drawCaseAction()
         guard !naive.cases.isEmpty else { return command(People.kim, newCase()) }
         let record = pick(naive.cases)
         var actor = pick([
@@ -186,7 +183,7 @@ struct RandomLog {
         }
         let version: UInt64? = chance(of: 10) ? record.version &- (chance(of: 50) ? 1 : 0) : nil
         var drawn = command(actor, action, on: record.id, version: version)
-        if action.name == .note, naive.version >= 5 { drawn.named = [People.bo, People.sven] }
+        if action.name == .note { drawn.named = [People.bo, People.sven] }
         return drawn
     }
 
@@ -199,7 +196,7 @@ struct RandomLog {
         return pick([
             .comment(CaseMessage(text: "comment \(number)")),
             .comment(CaseMessage(text: "mail \(number)", interaction: mail)),
-            .note("note \(number)"), .draft("draft \(number)"), .answerWithoutTaking("s \(number)"),
+            .note("note \(number)"), .draft("draft \(number)"),
             .assignToMe, .assignToMe, .accept,
             .decline(reason: "no"),
             .assign(agent), .reassign(agent, reason: "r"), .park(reason: "p", until: until),
@@ -323,7 +320,6 @@ struct RandomLog {
         let boundary = naive.boundary
         switch Int.random(in: 0..<17, using: &random) {
         case 16:
-            if naive.service.version > 1, naive.version < .newest { return .raiseVersion(.newest) }
             let span = TimeSpan.seconds(Int64.random(in: 1...50_000, using: &random))
             let service = QueueService(
                 levels: SLATarget.allCases.map { ServiceLevel($0, within: span) },
@@ -331,8 +327,7 @@ struct RandomLog {
                 noReply: NoReplyRule(
                     remindsAfter: chance(of: 80) ? .seconds(span.milliseconds / 3_000) : nil,
                     reminder: chance(of: 50) ? "Hello?" : "",
-                    endsAfter: span,
-                    solves: chance(of: 50)
+                    endsAfter: span
                 ),
                 team: pick([People.team, People.team, People.otherTeam])
             )

@@ -157,7 +157,6 @@ import Testing
                 .markSender("a@b.c", as: .machine)
             ),
             (["comment", "c", "--keep-open"], .comment("c", keepOpen: true)), (["park"], .park()),
-            (["comment", "--text", "c", "--without-taking"], .answerWithoutTaking("c")),
             (
                 ["wait-external", "--party", "p", "--reason", "r"],
                 .waitForExternal(party: "p", reason: "r")

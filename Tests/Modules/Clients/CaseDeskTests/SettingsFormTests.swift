@@ -45,12 +45,8 @@ import WebPages
         let labels = AuditLabels(data)
         let settings = ClusterSettings.descriptions.map(\.name)
         #expect(settings.filter { labels.label(of: $0, in: "settings") == nil } == [])
-        // Cluster version 5 has withdrawn these two.
         let fields = Queue.fieldNames.map(\.value)
-        #expect(
-            fields.filter { labels.label(of: $0, in: "queue") == nil }
-                == ["silence_solves", "silence_message"]
-        )
+        #expect(fields.filter { labels.label(of: $0, in: "queue") == nil } == [])
     }
 
     @Test func aFormThatIsNotTouchedChangesNothing() {

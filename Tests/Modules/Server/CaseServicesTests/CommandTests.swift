@@ -32,12 +32,8 @@ import Testing
                 .park(reason: "r", until: Timestamp(rawValue: 5))
             ),
             (.park(.with { $0.reason = "r" }), .park(reason: "r", until: nil)),
-            (
-                .requestInfo(.with { ($0.text, $0.keepOpen) = ("q", true) }),
-                .requestInfo(question: "q", keepsOpen: true)
-            ),
+            (.requestInfo(.with { $0.text = "q" }), .requestInfo(question: "q")),
             (.helped(.init()), .helped), (.takeBack(.init()), .takeBack),
-            (.answerWithoutTaking(.with { $0.text = "a" }), .answerWithoutTaking("a")),
             (
                 .waitForExternal(.with { ($0.party, $0.reason) = ("p", "r") }),
                 .waitForExternal(party: "p", reason: "r")

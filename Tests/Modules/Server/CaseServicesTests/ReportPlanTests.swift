@@ -32,7 +32,6 @@ import Testing
             at: StoreLocation(directory: directory.path, name: "shard"),
             shard: ShardID(0)
         )
-        try apply(.raiseVersion(.newest), at: Self.utc("2026-03-01", hour: 0))
         var ids: [CaseID?] = []
         for (date, queue) in [
             ("2026-03-27", "billing"), ("2026-03-29", "mail"), ("2026-03-31", "mail"),
@@ -116,6 +115,19 @@ import Testing
         #expect(billing.series.map(\.waiting) == [1, 0] && billing.total.closed == 1)
     }
 
+    @Test func aSeriesIsBrokenDownBySeveralDimensions() throws {
+        let rows = try report("2026-03-10", "2026-04-20") {
+            ($0.interval, $0.seriesBy) = (.month, [.queue, .channel, .queue])
+        }.groups
+        #expect(rows.allSatisfy { $0.channel == .email })
+        #expect(
+            rows.map { "\($0.day) \($0.queue) \($0.created) \($0.waiting)" } == [
+                "2026-03-10 billing 1 1", "2026-03-10 mail 1 1",
+                "2026-04-01 billing 0 0", "2026-04-01 mail 1 2",
+            ]
+        )
+    }
+
     @Test func aBadRequestNamesItsField() {
         let requests: [(String, ReportRequest)] = [
             ("first_day", .with { $0.firstDay = "2026-02-30" }),
@@ -123,6 +135,7 @@ import Testing
             ("last_day", .with { $0.lastDay = "9999-99-99" }), ("days", .with { $0.days = .max }),
             ("interval", .with { ($0.days, $0.interval) = (32, .hour) }),
             ("tag", .with { ($0.tag, $0.by) = ("lamp", .tag) }),
+            ("series_by", .with { ($0.by, $0.seriesBy) = (.queue, [.agent]) }),
         ]
         for (field, request) in requests {
             let error = #expect(throws: WireError.self) {

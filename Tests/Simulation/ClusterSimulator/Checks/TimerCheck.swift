@@ -36,9 +36,6 @@ final class TimerCheck {
     /// The time each case started waiting for a reply, and whether a reminder may still be sent to
     /// the customer.
     private var silences: [CaseID: (since: Timestamp, isToRemind: Bool)] = [:]
-    /// For each resolved case whose customer sent a thank-you message, the earliest time at which
-    /// it may close.
-    private var thanked: [CaseID: Timestamp] = [:]
     private var closedAt: [CaseID: Timestamp] = [:]
     /// The saved timers of cases in the bin. They apply again if a case is restored.
     private var binned: [CaseID: (status: CaseStatus?, due: Timestamp?, closedAt: Timestamp?)] = [:]
@@ -49,7 +46,6 @@ final class TimerCheck {
     /// The chats that are still ringing: no agent has worked on them yet.
     private var rings: Set<CaseID> = []
     private var creates: [SHA256Digest: CaseID] = [:]
-    private var versions: [ShardID: ClusterVersion] = [:]
     private var epochs: [ShardID: Epoch] = [:]
     private var times: [ShardID: Timestamp] = [:]
     /// The owner of each assigned or open case. A case is listed only if the coordinator chose its
@@ -60,8 +56,7 @@ final class TimerCheck {
 
     /// Whether the coordinator has nothing left to do.
     var isSettled: Bool {
-        due.keys.allSatisfy { thanked[$0] != nil }
-            && closedAt.keys.allSatisfy { archived.contains($0) }
+        due.isEmpty && closedAt.keys.allSatisfy { archived.contains($0) }
     }
 
     /// Describes an overdue timer, or returns nil if there is none. `calm` is the time since which
@@ -85,7 +80,7 @@ final class TimerCheck {
 
     /// A human-readable description of the coordinator's remaining work.
     var unsettled: String {
-        let waiting = due.filter { thanked[$0.key] == nil }.sorted { $0.key < $1.key }
+        let waiting = due.sorted { $0.key < $1.key }
             .map { "case \($0.key) due at \($0.value)" }
         let closed = closedAt.keys.sorted().filter { !archived.contains($0) }
         return (waiting + closed.map { "case \($0) closed" }).prefix(3).joined(separator: ", ")
@@ -102,7 +97,6 @@ final class TimerCheck {
         } catch {
             return world.fail("shard \(shard): entry \(entry.index) does not decode: \(error)")
         }
-        versions[shard] = max(versions[shard] ?? .first, command.command.clusterVersion ?? .first)
         if remembered, !result.changes.isEmpty {
             world.fail("shard \(shard): a remembered command changed something")
         }
@@ -170,16 +164,15 @@ final class TimerCheck {
             case .proposeSolution(_, let message):
                 windows[item.caseID] = command.reopenWindow
                 solutions[item.caseID] = item.firstEntry
-                (solvedAt[item.caseID], thanked[item.caseID]) = (item.at, nil)
+                solvedAt[item.caseID] = item.at
                 if !message.isEmpty { said(command, item) }
             case .requestInfo:
                 silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)
                 said(command, item)
-            case .thanks where versions[item.caseID.shard] ?? .first >= 5:
+            case .thanks:
                 windows[item.caseID] = command.reopenWindow
                 solutions[item.caseID] = item.firstEntry
-                (solvedAt[item.caseID], thanked[item.caseID]) = (item.at, nil)
-            case .thanks: thanked[item.caseID] = item.at + CaseLimits.thankYouTime
+                solvedAt[item.caseID] = item.at
             case .comment where command.actor.role.isStaff:
                 if item.after.status == .pending, item.before?.status ?? .pending != .pending {
                     silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)
@@ -249,7 +242,7 @@ final class TimerCheck {
             let end = windows[id].flatMap { window in
                 lastWord.map { max(solvedAt[id] ?? .zero, $0) + window }
             }
-            due[id] = end.map { max($0, thanked[id] ?? $0) }
+            due[id] = end
         case .pending:
             let since = silences[id]?.since ?? .zero
             due[id] = lastWord.map { max(since, $0) + Conversation.noReply.endsAfter }
@@ -259,7 +252,7 @@ final class TimerCheck {
             }
         case .assigned: break
         case .deleted: due[id] = nil
-        default: (due[id], silences[id], thanked[id]) = (nil, nil, nil)
+        default: (due[id], silences[id]) = (nil, nil)
         }
     }
 
@@ -290,34 +283,30 @@ final class TimerCheck {
         case (.deliveryFailed, .endDelivery(let result)) where result.copy == 0:
             undelivered[item.caseID, default: 0] -= 1
             settle(item)
-        case (.closeByTimer, .sweep(_, let asOf, _)):
+        case (.closeByTimer, .sweep(_, let asOf, _, _, _)):
             world.coverage[.closedByTimer] += 1
             check(item, asOf)
             closedAt[item.caseID] = item.at
-        case (.resume, .sweep(_, let asOf, _)):
+        case (.resume, .sweep(_, let asOf, _, _, _)):
             world.coverage[.resumedByTimer] += 1
             check(item, asOf)
-        case (.remind, .sweep(_, let asOf, _)):
+        case (.remind, .sweep(_, let asOf, _, _, _)):
             world.coverage[.customerReminded] += 1
             guard let time = reminder(of: item), time <= asOf else {
                 return world.fail("the customer of case \(item.caseID) is reminded early, or twice")
             }
             silences[item.caseID]?.isToRemind = false
             reminders[item.caseID, default: []].insert(item.firstEntry)
-        case (.noAnswer, .sweep(_, let asOf, _)):
+        case (.noAnswer, .sweep(_, let asOf, _, _, _)):
             world.coverage[.silenceEnded] += 1
             check(item, asOf)
-            guard item.after.status == .resolved else { return settle(item) }
-            windows[item.caseID] = world.options.reopenWindow
-            (solutions[item.caseID], solvedAt[item.caseID]) = (item.firstEntry, item.at)
-            if world.options.sendsMail { undelivered[item.caseID, default: 0] += 1 }
             settle(item)
         case (.assign, .offer(_, _, _, _, let time)):
             world.coverage[.caseOffered] += 1
             // An offer to an agent expires only if the case is a chat that no agent has
             // answered yet.
             due[item.caseID] = rings.contains(item.caseID) ? time.map { item.at + $0 } : nil
-        case (.decline, .sweep(_, let asOf, _)):
+        case (.decline, .sweep(_, let asOf, _, _, _)):
             world.coverage[.offerEnded] += 1
             check(item, asOf)
         case (.release, .ownerGone):
@@ -362,16 +351,14 @@ extension ShardCommand {
     /// The coordinator's epoch, or nil if the command does not come from the coordinator.
     fileprivate var epoch: Epoch? {
         switch self {
-        case .sweep(let epoch, _, _), .beginNight(let epoch, _, _),
+        case .sweep(let epoch, _, _, _, _), .beginNight(let epoch, _, _),
             .archivePage(let epoch, _, _, _), .erasePage(let epoch, _, _),
             .ownerGone(let epoch, _, _), .ownerBack(let epoch, _),
             .offer(let epoch, _, _, _, _), .endReservations(let epoch, _):
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
             .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
-            .sweepBeforeMail, .sweepAfterRestore, .sweepReadMail, .markSeen, .readMention,
-            .onProfile,
-            .eraseProfile:
+            .markSeen, .readMention, .onProfile, .eraseProfile:
             nil
         }
     }

@@ -53,8 +53,6 @@ extension CaseBook {
             steps.append(known)
         }
         let from = steps.first?.invokedAt ?? 0
-        // Clients do not see when a shard's version is raised.
-        steps.append(Step(unknown: .upgraded, from: from))
         for item in try feed(reader) where item.caseID == id && item.role == .system {
             guard let input = item.inputOfSystem else { continue }
             var step = Step(unknown: input, from: from)
@@ -81,7 +79,7 @@ extension CaseBook {
 
     private func explain(_ id: CaseID, _ history: [Step]) {
         let checker = LinearizabilityChecker(
-            CaseHistoryModel(id, service: Conversation.service, rules: .oldestSupported),
+            CaseHistoryModel(id, service: Conversation.service),
             stepsMax: Self.checkerStepsMax
         )
         switch checker.check(history) {
@@ -165,7 +163,7 @@ extension CaseAction {
     var words: String? {
         switch self {
         case .comment(let message): message.text
-        case .note(let text), .draft(let text), .answerWithoutTaking(let text): text
+        case .note(let text), .draft(let text): text
         default: nil
         }
     }

@@ -34,9 +34,7 @@ enum Conversation {
     static let noReply = NoReplyRule(
         remindsAfter: TimeSpan(milliseconds: 300),
         reminder: "Are you there?",
-        endsAfter: TimeSpan(milliseconds: 1_500),
-        solves: true,
-        farewell: "Then it is solved."
+        endsAfter: TimeSpan(milliseconds: 1_500)
     )
     static let service = [queue.id: QueueService(noReply: noReply)]
     private static let requester = Actor(
@@ -94,7 +92,7 @@ enum Conversation {
         case 72..<75: action = .reopen(reason: "again")
         case 75..<79: action = .close(notes: "done")
         case 79..<82: action = .update(FieldUpdate(title: words))
-        case 82..<87: action = .requestInfo(question: "q", keepsOpen: world.chance(40))
+        case 82..<87: action = .requestInfo(question: world.chance(40) ? "q" : "Which one?")
         case 87..<94:
             let later = TimeSpan(milliseconds: world.draw(200...6_000))
             let until = world.chance(80) ? world.latestTime + later : nil
@@ -103,7 +101,7 @@ enum Conversation {
         case 96..<97:
             actor = supervisor
             action =
-                world.clusterVersion >= 5 && world.chance(50)
+                world.isUpgraded && world.chance(50)
                 ? .markSpam : .delete(reason: "a mistake")
         case 97..<98:
             actor = supervisor
@@ -114,15 +112,15 @@ enum Conversation {
             case 1: action = .takeBack
             case 2: action = .update(FieldUpdate(priority: .urgent))
             case 3: (actor, action) = (supervisor, .helped)
-            case 4: (actor, action) = (supervisor, .answerWithoutTaking(words))
+            case 4: (actor, action) = (supervisor, .comment(CaseMessage(text: words)))
             default: action = .addTag("tag")
             }
         }
         var command = make(actor, id, action, world)
-        if action.name == .comment, world.clusterVersion >= 5 {
+        if action.name == .comment, world.isUpgraded {
             command.setsPending = world.chance(50)
         }
-        if action.name == .note, world.clusterVersion >= 5 { command.named = [agent] }
+        if action.name == .note { command.named = [agent] }
         if world.chance(15) { command.expectedVersion = UInt64(world.draw(1...12)) }
         return command
     }

@@ -13,11 +13,8 @@ extension SimulatedClient {
         let mail = world.mails.next(words: nextWords(), world)
         var command = mail.command
         command.claim = ContactClaim(key: mail.key, contentHash: mail.contentHash)
-        // Older software submits a mail in three steps, and newer software in one command. Use both
-        // at random, because during an upgrade the same mail may reach nodes of either version.
-        guard command.versionNeeded <= command.clusterVersion, world.chance(70) else {
-            return claim(mail)
-        }
+        // Intake submits a mail in one command if it can, and else in three steps.
+        guard world.chance(70) else { return claim(mail) }
         let from = Int64(world.steps)
         attempt(
             home(of: mail.scope),

@@ -7,6 +7,7 @@ import CaseStore
 import DiskSimulator
 import Logging
 import NIOCore
+import NextVersion
 import Primitives
 import RaftCore
 import ReplicaDriver
@@ -529,7 +530,7 @@ extension NodeProcess: ShardFactory {
 
     func machine(of shard: ShardID, at storeLocation: StoreLocation) throws -> CheckedShard {
         var limits = Self.storeLimits
-        limits.versionKnown = node.versionKnown ?? .newest
+        if node.versionKnown != .newest { limits.addNextVersion() }
         let store = try ShardStore(at: storeLocation, shard: shard, configuration: limits)
         let machine = ShardMachine(store: store, files: recovery.files) { [weak self] in
             self?.failed($0)

@@ -1,5 +1,6 @@
 import CaseStore
 import DiskSimulator
+import NextVersion
 import Primitives
 import ReplicaStore
 import ReplicationLog
@@ -8,19 +9,22 @@ import ReplicationLog
 extension World {
     /// The newest cluster version that all nodes support. Commands are marked with this version.
     var clusterVersion: ClusterVersion {
-        nodes.compactMap(\.versionKnown).min() ?? .oldestSupported
+        nodes.compactMap(\.versionKnown).min() ?? .newest
     }
+
+    /// True once all nodes know the next version. Clients keep some commands for that time.
+    var isUpgraded: Bool { clusterVersion == .next }
 
     /// Starts a node's process and handles any startup failure.
     func start(_ node: SimulatedNode) {
         guard node.state == .down else { return }
         node.clock.glitch = 0
-        // A simulation includes a rolling upgrade: node 1 runs the oldest version until it
-        // restarts. Chats, merges and admission need the newest version, so their worlds begin in it.
+        // A simulation includes a rolling upgrade: node 1 lacks the next version until it
+        // restarts. Worlds with chats, merges or admission begin in that version.
         node.versionKnown =
             node.id == NodeID(1) && node.versionKnown == nil && !options.hasChats
                 && !options.hasMerges && !options.admitsNodes
-            ? .oldestSupported : .newest
+            ? .newest : .next
         do {
             node.process = try NodeProcess(self, node)
             node.state = .up

@@ -61,8 +61,7 @@ extension World {
         Member(
             id: id,
             peerAddress: "n\(id):1",
-            clientAddress: "n\(id):2",
-            versionKnown: options.admitsNodes ? .newest : 1
+            clientAddress: "n\(id):2"
         )
     }
 

@@ -8,10 +8,7 @@ import Translations
 extension SettingsData {
     /// Returns the form for a queue's name, team and assignment, or for a new queue.
     func editor(of queue: Queue?) -> Editor<Queue> {
-        let new = Queue.with {
-            $0.team = defaultTeam
-            $0.setRepliesPend(true)
-        }
+        let new = Queue.with { $0.team = defaultTeam }
         return Editor(
             subject: queue ?? new,
             entry: SettingsEntry.queue,
@@ -185,8 +182,8 @@ extension SettingsData {
                 label: t("Set a case to Pending when its owner replies"),
                 control: Toggle(),
                 apiNames: ["comment_pends"],
-                read: { $0.commentPends ? "true" : "" },
-                write: { $0.setRepliesPend(!$1.isEmpty) }
+                read: { $0.commentPends != false ? "true" : "" },
+                write: { $0.commentPends = !$1.isEmpty }
             ),
             Property(
                 "signature",

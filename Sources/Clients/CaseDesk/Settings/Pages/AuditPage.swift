@@ -101,7 +101,7 @@ struct AuditLabels {
                 data.hoursEditor(of: queue),
                 data.slaEditor(of: queue),
                 data.automaticEmailEditor(of: queue)
-            ) + [({ $0 == "keeps_open" }, t("Keep a case open when its owner replies"), Toggle())],
+            ),
             "team": labels(data.editor(of: Team())),
             "webhook": labels(data.editor(of: Webhook())) + plain(["last_skipped": t("Event")]),
             "widget": labels(data.editor(of: Widget())),

@@ -36,8 +36,8 @@ extension DeskRoutes {
             post(router, "\(section.path)/remove", section, remove)
             post(router, "\(section.path)/restore", section, restore)
         }
-        for path in [SettingsSection.audit.path, "/changes"] {
-            get(router, path, .audit) { calls, data, _ in html(try await audit(calls, data)) }
+        get(router, SettingsSection.audit.path, .audit) { calls, data, _ in
+            html(try await audit(calls, data))
         }
         post(router, "\(SettingsSection.audit.path)/restore", .audit, restore)
         addAccess(to: router)
@@ -50,7 +50,6 @@ extension DeskRoutes {
         addWebhooks(to: router)
         addModels(to: router)
         addBackup(to: router)
-        addFormerURLs(to: router)
     }
 
     func get(

@@ -209,7 +209,6 @@ package final class BackupJobs: Sendable {
                         try Scratch.with(scratchPath + "/copy") {
                             try shipper.copy(replica, scratch: $0) { isWanted(shipper) }
                         }
-
                     }
                 } catch { failure = error }
             }
@@ -252,7 +251,7 @@ package final class BackupJobs: Sendable {
                 drill.foundDamage = error is Damage
                 log.notice("backup restore drill failed", metadata: ["reason": "\(error)"])
             }
-            if drill.finishedAt > .zero, context.system.machine.state.clusterVersion >= 5 {
+            if drill.finishedAt > .zero {
                 drill.completed = run.completed.take().joined(separator: "; ")
             }
             // Cancellation also ends the `shards` stream. Check for it, so that a cancelled test

@@ -18,7 +18,7 @@ struct BackupService: Sendable {
     private var state: SystemState { context.system.machine.state }
 
     func register(in router: inout RPCRouter) {
-        context.serveAdmin(&router, BackupsMethods.create, since: 4, create)
+        context.serveAdmin(&router, BackupsMethods.create, create)
         context.serveAdmin(&router, BackupsMethods.status) { _, _ in status }
         context.serveAdmin(&router, BackupsMethods.open, open)
         context.serveAdmin(&router, BackupsMethods.checkRescueFile) { request, _ in

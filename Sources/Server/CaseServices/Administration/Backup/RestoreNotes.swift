@@ -42,15 +42,8 @@ package enum RestoreNotes {
         var after: UInt64 = 0
         while true {
             let page = try shard.entries(of: id, after: after, limit: .max, includeStaff: true)
-            for entry in page {
-                for file in entry.event.interaction?.attachments ?? []
-                where file.sha256.bytes == digest {
-                    let raw = try shard.raw(of: id, entry: entry.number, includeStaff: true)
-                    if raw.flatMap({ StoredMail(parsing: $0).files[file.sha256] }) == nil {
-                        return file.fileName
-                    }
-                }
-            }
+            let files = page.flatMap { $0.event.interaction?.attachments ?? [] }
+            if let file = files.first(where: { $0.sha256.bytes == digest }) { return file.fileName }
             guard let last = page.last else { return nil }
             after = last.number
         }

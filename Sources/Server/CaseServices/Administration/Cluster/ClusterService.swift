@@ -233,7 +233,7 @@ package struct ClusterService: Sendable {
         where list.count > limit {
             throw WireError(SystemRefusal.tooMany(field: field, limit: UInt32(limit)))
         }
-        let isChecked = !request.expected.isEmpty && context.clusterVersion >= 5
+        let isChecked = !request.expected.isEmpty
         return SystemChange(
             command: try command(setting: request.settings, by: actor),
             condition: isChecked ? .settings(SettingValues(values: request.expected)) : nil
@@ -252,9 +252,6 @@ package struct ClusterService: Sendable {
                 let codes = Language.all.map(\.code).joined(separator: ", ")
                 throw WireError.invalid("language", "takes one of \(codes)")
             }
-            let isFolder = pair.name == "mail-relay" && pair.value.hasPrefix("/")
-            let needed = isFolder ? 5 : ClusterSettings.version(of: pair.name)
-            if context.clusterVersion < needed { throw WireError(CaseRefusal.needsVersion(needed)) }
         }
         return .setSettings(try context.sealingSecrets(in: pairs, by: actor))
     }

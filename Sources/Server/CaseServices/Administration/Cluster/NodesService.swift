@@ -24,8 +24,8 @@ struct NodesService: Sendable {
 
     func register(in router: inout RPCRouter) {
         context.serveAdmin(&router, ClusterMethods.drainNode, drain)
-        context.serveAdmin(&router, ClusterMethods.decommissionNode, since: 5, decommission)
-        context.serveAdmin(&router, ClusterMethods.readmitNode, since: 5, readmit)
+        context.serveAdmin(&router, ClusterMethods.decommissionNode, decommission)
+        context.serveAdmin(&router, ClusterMethods.readmitNode, readmit)
     }
 
     private func member(_ id: UInt64) throws(WireError) -> Member {

@@ -71,3 +71,19 @@ struct Upgrades: Sendable {
         }
     }
 }
+
+extension SystemState {
+    /// Returns an error if a command or query needs a version that the cluster has not been upgraded
+    /// to yet. Some nodes might not understand such a message.
+    func versionError(of message: some ProtoMessage) -> WireError? {
+        let needed = message.versionNeeded
+        guard needed > .first, needed > clusterVersion else { return nil }
+        return WireError(
+            code: WireError.Code.failedPrecondition,
+            kind: .version,
+            field: "",
+            message:
+                "this needs cluster version \(needed): an admin raises it with casectl cluster upgrade"
+        )
+    }
+}

@@ -4,7 +4,7 @@ import Primitives
 import ShardRuntime
 
 /// Measures this node's problems, and records them in the system group so that every node lists
-/// them. Below cluster version 5, only this node does.
+/// them.
 struct ProblemReports: Sendable {
     private static let interval = Duration.seconds(1)
     /// The pause before a report is repeated, or is replaced only because its words have changed.
@@ -58,9 +58,7 @@ struct ProblemReports: Sendable {
         var last: (problems: [Problem], at: ContinuousClock.Instant)?
         while await pause(Self.interval) {
             let (state, own) = (context.system.machine.state, context.nodeProblems.own)
-            guard state.clusterVersion >= 5, let record = state.member(context.node),
-                record.problems != own
-            else { continue }
+            guard let record = state.member(context.node), record.problems != own else { continue }
             if let last, last.at + Self.repeatTime > .now,
                 last.problems.elementsEqual(own, by: { $0.hasSameSubject(as: $1) })
             {

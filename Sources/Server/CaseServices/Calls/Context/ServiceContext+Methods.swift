@@ -70,14 +70,10 @@ extension ServiceContext {
     func serveAdmin<Request, Response>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, Response>,
-        since version: ClusterVersion = .first,
         _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
     ) {
         serve(&router, method, toAdmins: true) { [self] request, actor in
             try await catchUpDirectory()
-            guard system.machine.state.clusterVersion >= version else {
-                throw WireError(CaseRefusal.needsVersion(version))
-            }
             return try await handler(request, actor)
         }
     }

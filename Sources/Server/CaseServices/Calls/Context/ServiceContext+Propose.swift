@@ -14,7 +14,9 @@ extension ServiceContext {
         reply: @escaping @Sendable (Result<Result<Answer, CaseRefusal>, WireError>) -> Void
     ) {
         let command = request.command
-        if let error = versionError(of: command) { return reply(.failure(error)) }
+        if let error = system.machine.state.versionError(of: command) {
+            return reply(.failure(error))
+        }
         if isReadOnly, !command.followsDirectory { return reply(.failure(.readOnly)) }
         shard.propose(command.withoutNames) { [self] result in
             let outcome = result.flatMap {
@@ -70,7 +72,9 @@ extension ServiceContext {
         permitted stamped: StampedSystemCommand,
         reply: @escaping @Sendable (Result<SystemReceipt, WireError>) -> Void
     ) {
-        if let error = versionError(of: stamped) { return reply(.failure(error)) }
+        if let error = system.machine.state.versionError(of: stamped) {
+            return reply(.failure(error))
+        }
         if isReadOnly, stamped.by != nil, !stamped.command.isAboutAccess {
             return reply(.failure(.readOnly))
         }

@@ -24,7 +24,9 @@ extension ServiceContext {
         for call: RPCContext? = nil,
         _ reply: @escaping @Sendable (Result<Query.Answer, WireError>) -> Void
     ) {
-        if let error = versionError(of: query) { return reply(.failure(error)) }
+        if let error = system.machine.state.versionError(of: query) {
+            return reply(.failure(error))
+        }
         guard shard.readsHere else { return ask(query, shard, reply) }
         guard case .linearizable = consistency else {
             return readStore(shard, for: call, query.read, reply)

@@ -71,16 +71,6 @@ package final class ServiceContext: Sendable {
         DirectoryView(version: system.machine.version, presence: presence)
     }
 
-    /// Returns an error if a command or query needs a cluster version that the cluster has not been
-    /// upgraded to yet. Some nodes might not understand such a message.
-    func versionError(of message: some ProtoMessage) -> WireError? {
-        let needed = message.versionNeeded
-        guard needed > .first, needed > system.machine.version.state.clusterVersion else {
-            return nil
-        }
-        return WireError(CaseRefusal.needsVersion(needed))
-    }
-
     // MARK: Where a command goes
 
     package func shard(of scope: IdempotencyScope) -> GroupRoute<ShardMachine> {
@@ -144,7 +134,7 @@ package final class ServiceContext: Sendable {
             mail: version.state.mailFacts,
             clusterVersion: version.state.clusterVersion
         )
-        if let target, actor.role.isStaff, version.state.clusterVersion >= 5 {
+        if let target, actor.role.isStaff {
             command.chat = ChatFacts(
                 emailDelay: version.state.settings.chatEmailDelay,
                 hasLeft: hints.hasLeft(target)
@@ -160,15 +150,10 @@ package final class ServiceContext: Sendable {
                 command.action = .create(new)
             }
         // The built-in AI agent's notes repeat the customer's words.
-        case .note(let text) where version.state.clusterVersion >= 5 && actor.id != .assistant:
+        case .note(let text) where actor.id != .assistant:
             command.named = version.state.people(namedIn: text, by: actor.id)
         case .scheduleReply: command.setsPending = !keepsOpen
-        case .comment where actor.role.isPerson:
-            if version.state.clusterVersion >= 5 {
-                command.setsPending = !keepsOpen
-            } else if !keepsOpen {
-                command.queuesWhereCommentPends = version.state.queuesWhereCommentPends
-            }
+        case .comment where actor.role.isPerson: command.setsPending = !keepsOpen
         default: break
         }
         return command
@@ -224,9 +209,4 @@ struct DirectoryView: DirectoryLookup {
     func requesterPrincipal(address: String, phone: String) -> PrincipalID? {
         version.state.requester(forAddress: address) ?? version.state.requester(forPhone: phone)
     }
-}
-
-extension ServiceContext {
-    /// The version of the formats and rules that the cluster follows.
-    var clusterVersion: ClusterVersion { system.machine.version.state.clusterVersion }
 }

@@ -4,17 +4,15 @@ import CaseModel
 import Primitives
 
 extension SystemState {
-    /// Below cluster version 5, the setting can't be turned off, and older nodes would compute other
-    /// digests for a retry.
-    var masksCardNumbers: Bool { clusterVersion >= 5 && settings.masksCardNumbers }
-
     /// Returns the text with its card numbers masked, if the setting asks for that.
-    func masked(text: String) -> String { masksCardNumbers ? CardNumbers.masked(text) : text }
+    func masked(text: String) -> String {
+        settings.masksCardNumbers ? CardNumbers.masked(text) : text
+    }
 
     /// Returns the request with the card numbers in its texts masked, if the setting asks for that.
     /// Call it before `ServiceContext.scope`, because the digits could be guessed from a digest.
     func masked<Request: MaskedRequest>(_ request: Request) throws(WireError) -> Request {
-        guard masksCardNumbers else { return request }
+        guard settings.masksCardNumbers else { return request }
         do {
             return try CardNumbers.masked(request: request)
         } catch {

@@ -103,8 +103,8 @@ extension CaseEntry {
             handOver = escalation.cause
         case .parked(let reason, let until):
             set(.status, text: reason, field: "parked", to: until?.description ?? "")
-        case .waiting(.requester, _): set(.status, field: "waiting", to: "requester")
-        case .waiting(.external(let party, let reason), _):
+        case .waiting(.requester): set(.status, field: "waiting", to: "requester")
+        case .waiting(.external(let party, let reason)):
             set(.status, text: reason, field: "waiting", to: party)
         case .assignedFrom(let status, _):
             set(.assignment, field: "assigned-from", to: status.label)

@@ -183,11 +183,6 @@ extension WireError {
                 Code.failedPrecondition, .noWay, action.label,
                 "nobody would read it: add the customer's mail address, or call them"
             )
-        case .needsVersion(let version):
-            (
-                Code.failedPrecondition, .version, "",
-                "this needs cluster version \(version): an admin raises it with casectl cluster upgrade"
-            )
         case .overtaken:
             (Code.unavailable, .overloaded, "", "the case keeps changing: try again")
         case .staleEpoch:

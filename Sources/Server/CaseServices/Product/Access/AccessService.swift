@@ -47,7 +47,7 @@ struct AccessService: Sendable {
         let state = context.system.machine.state
         return .with {
             $0.company = state.companyName
-            $0.emailsLinks = state.clusterVersion >= 5 && state.linkObstacle == nil
+            $0.emailsLinks = state.linkObstacle == nil
             $0.awaitsSetup = state.awaitsSetup
         }
     }

@@ -75,7 +75,7 @@ final class RequestedLinks: Sendable {
 
     private func send(_ request: RequestLinkRequest, to contact: String) async throws {
         let state = context.system.machine.state
-        guard state.clusterVersion >= 5, state.linkObstacle == nil,
+        guard state.linkObstacle == nil,
             state.reader(ofEmail: request.email) == nil,
             state.reader(ofEmail: OutgoingMail.ascii(request.email)) == nil
         else { return }

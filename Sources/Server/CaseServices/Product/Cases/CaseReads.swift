@@ -53,7 +53,6 @@ extension CaseRead {
         }
         return try answer(about: record, in: shard)
     }
-
 }
 
 extension GetCase: CaseRead {
@@ -62,10 +61,10 @@ extension GetCase: CaseRead {
     static let method = CasesMethods.get
 
     func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Case? {
-        guard let (record, version) = store.busyCase(id, through: index),
+        guard let record = store.busyCase(id, through: index),
             CaseMachine.maySee(caller, record), !needsTables(record)
         else { return nil }
-        return answer(about: record, under: version)
+        return answer(about: record)
     }
 
     /// Whether the caller also gets a draft, a scheduled reply or unsent emails.
@@ -75,11 +74,10 @@ extension GetCase: CaseRead {
                 || !record.copies.isEmpty)
     }
 
-    private func answer(about record: CaseRecord, under version: ClusterVersion) -> Case {
+    private func answer(about record: CaseRecord) -> Case {
         var answer = Case(record, forStaff: caller.role != .requester)
-        answer.actions = CaseMachine.actions(openTo: caller, on: record, under: version)
+        answer.actions = CaseMachine.actions(openTo: caller, on: record)
             .filter { $0 != .receiveMerge && $0 != .unlinkMerge }.map(\.label)
-        if version >= 5 { answer.silenceSolves = false }
         guard caller.role != .requester else { return answer }
         answer.answersTo = record.mailAddress ?? ""
         answer.copies = record.copies.filter { ContactURI.mail($0) != nil }
@@ -88,7 +86,7 @@ extension GetCase: CaseRead {
     }
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> Case {
-        var answer = answer(about: record, under: try shard.version())
+        var answer = answer(about: record)
         guard needsTables(record) else { return answer }
         answer.draft = try draft(on: record, in: shard)
         if caller.role != .aiAgent, let entry = try shard.scheduledEntry(of: record),
@@ -131,10 +129,6 @@ extension GetCase {
             answer.actions.removeAll { $0 == ActionName.submitSurvey.label }
         }
         answer.nameStaff(state)
-        guard state.clusterVersion < .newest else { return }
-        answer.actions.removeAll {
-            ActionName(label: $0)?.versionNeeded ?? .first > state.clusterVersion
-        }
     }
 }
 
@@ -193,7 +187,8 @@ extension GetHistory: CaseRead {
             guard let last = found.last else { break }
             after = last.number
             for event in found {
-                var (entry, bytes) = try entry(event, of: record.id, in: shard)
+                var entry = try entry(event, of: record.id, in: shard)
+                let bytes = entry.pageBytes
                 try entry.addSummaryFacts(of: record, in: shard)
                 if caller.role == .aiAgent { entry.hideScheduledReply() }
                 if event.number <= record.publicAfter { entry.staffOnly = true }
@@ -210,26 +205,20 @@ extension GetHistory: CaseRead {
         return response
     }
 
-    /// Converts a history entry to its protobuf message, with the full text if requested. Also
-    /// returns the bytes to count against the page's size limit.
+    /// Converts a history entry to its protobuf message, with the full text if requested.
     private func entry(
         _ event: HistoryEntry,
         of id: CaseID,
         in shard: ShardReader
-    ) throws -> (CaseEntry, bytes: Int) {
+    ) throws -> CaseEntry {
         var entry = CaseEntry(event)
-        if let usual = try shard.usualText(of: event, in: id) {
+        if let usual = event.usualText {
             entry.setText(usual, customerLanguage: try shard.language(of: id))
         }
-        guard request.wholeTexts, entry.isFolded else { return (entry, entry.pageBytes) }
-        guard event.isOlderMail,
-            let raw = try shard.raw(of: id, entry: event.number, includeStaff: includesStaff)
-        else {
+        if request.wholeTexts, entry.isFolded {
             entry.unfold(to: event.event.interaction?.fullText ?? "")
-            return (entry, entry.pageBytes)
         }
-        entry.unfold(to: try OlderMails.mail(raw).fullText)
-        return (entry, entry.pageBytes + raw.count)
+        return entry
     }
 }
 
@@ -266,16 +255,7 @@ extension GetRawMessage: CaseRead {
                 message: "this entry has no raw message"
             )
         }
-        let entry = try shard.entries(
-            of: id,
-            after: request.number - 1,
-            limit: 1,
-            includeStaff: true
-        )
-        let isOlder = entry.first?.isOlderMail == true
-        return GetRawResponse.with {
-            $0.raw = .init(isOlder ? LinkSecrets.overwritten(bytes) : bytes)
-        }
+        return GetRawResponse.with { $0.raw = .init(bytes) }
     }
 }
 

@@ -89,14 +89,10 @@ struct CasesService: Sendable {
             let (id, shard) = try locate(request.caseIDText)
             try context.follow(shard, reply.context)
             let request = try context.masked(request)
-            var action: CaseAction
+            let action: CaseAction
             do throws(RequestError) {
                 action = try request.caseAction(directory: context.directory)
             } catch { throw WireError(error) }
-            // Shards below version 5 demand a resolution note.
-            if case .proposeSolution("", let message) = action, context.clusterVersion < 5 {
-                action = .proposeSolution(note: "Resolved.", message: message)
-            }
             let scope = try context.scope(actor, CasesMethods.execute.path, request, on: id)
             var command = context.command(
                 actor,
@@ -107,11 +103,11 @@ struct CasesService: Sendable {
             )
             command.copies = try copies(to: request.copyTo, bcc: request.bcc)
             command.copies.removed = request.without
-            if context.clusterVersion >= 5, actor.role.isStaff {
+            if actor.role.isStaff {
                 command.articles = request.articles.map(context.titled)
                 command.handOver = request.handOver
             }
-            if request.onlyCopyTo { command.copies.isExact = context.clusterVersion >= 5 }
+            command.copies.isExact = request.onlyCopyTo
             if case .forward(let address, _, _) = action,
                 context.system.machine.state.isOwn(address: address)
             {

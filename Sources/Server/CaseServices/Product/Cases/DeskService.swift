@@ -37,7 +37,6 @@ struct DeskService: Sendable {
                             page.counts, page.waiting, page.viewers
                         )
                         ($0.opened, $0.views) = (page.opened, page.views)
-                        $0.savesViews = page.savesViews
                     }
                 )
             } catch let error as WireError {
@@ -75,7 +74,7 @@ struct DeskService: Sendable {
         async let counts = count(request, in: queues, reply)
         async let views = views(request.views ? state.views(for: actor.id) : [], actor, reply)
         var page = try await open(request, by: actor, reply)
-        (page.views, page.savesViews) = (try await views, state.clusterVersion >= 5)
+        page.views = try await views
         page.lists = try await first + second
         page.counts = Array(try await counts.prefix(request.counts.count))
         page.waiting = zip(queues, try await counts.dropFirst(request.counts.count)).map { pair in
@@ -89,11 +88,9 @@ struct DeskService: Sendable {
         if page.opened != nil {
             page.replies = all.items(CannedReply.self, of: state, into: \.replies)
             page.fields = state.all(CustomFieldRecord.self).map(\.definition)
-            if state.clusterVersion >= 5 {
-                page.aids = .with {
-                    $0.hasArticles = state.articleCount > 0
-                    $0.hasLanguageModel = state.settings.languageModel.isSet
-                }
+            page.aids = .with {
+                $0.hasArticles = state.articleCount > 0
+                $0.hasLanguageModel = state.settings.languageModel.isSet
             }
         }
         return page

@@ -237,7 +237,7 @@ extension ListRequest {
     /// True if the request is for a work list, such as the cases of a queue, team or owner, and not
     /// a search by text or customer.
     fileprivate var isOfWork: Bool {
-        let isNarrowed = !queue.isEmpty || !team.isEmpty || !owner.isEmpty || mayBeOver
+        let isNarrowed = !queue.isEmpty || !team.isEmpty || !owner.isEmpty
         return words.isEmpty && requester.isEmpty
             && (isNarrowed || order == .queue || order == .due || order == .work)
     }
@@ -288,9 +288,6 @@ extension ServiceContext {
         guard request.pageSize <= CasesService.pageMax else {
             throw .invalid("page_size", "must be at most \(CasesService.pageMax)")
         }
-        guard !request.mayBeOver || clusterVersion < 5 else {
-            throw .invalid("may_be_over", "was withdrawn")
-        }
         if query.statuses.isEmpty {
             query.statuses = CaseStatus.allCases.filter { $0 != .archived && $0 != .deleted }
         }
@@ -309,8 +306,7 @@ extension ServiceContext {
             guard actor.role != .requester else {
                 throw WireError.invalid("order", "is for staff: a case's stage is internal")
             }
-            let older: CaseSort = query.isOfUnowned ? .queue : .updatedDescending
-            query.sort = clusterVersion >= 5 ? .work : older
+            query.sort = .work
         case .due:
             guard actor.role != .requester else {
                 throw WireError.invalid(
@@ -387,15 +383,11 @@ extension ServiceContext {
             guard actor.role != .requester else {
                 throw RequestError("mentions_me", "is for staff")
             }
-            // An older cluster has no mentions, and its nodes may not know the filter.
-            query.mentioned = state.clusterVersion >= 5 ? actor.id : nil
-            if query.mentioned == nil { query.updatedSince = .distantFuture }
+            query.mentioned = actor.id
         }
         if request.inCall {
             guard actor.role != .requester else { throw RequestError("in_call", "is for staff") }
-            // An older cluster has no such calls, and its nodes may not know the filter.
-            query.isInCall = state.clusterVersion >= 5
-            if !query.isInCall { query.updatedSince = .distantFuture }
+            query.isInCall = true
         }
         if !request.words.isEmpty {
             guard actor.role != .requester else { throw RequestError("words", "is for staff") }
@@ -403,15 +395,6 @@ extension ServiceContext {
                 throw RequestError("words", "has more than \(ListService.wordsBytesMax) bytes")
             }
             query.words = CaseWords(request.words)
-        }
-        if request.mayBeOver {
-            guard actor.role != .requester else {
-                throw RequestError("may_be_over", "is for staff")
-            }
-            query.mayBeOver = true
-            // Narrow the search to these statuses, because the `mayBeOver` filter never matches any
-            // other status.
-            if request.statuses.isEmpty { query.statuses = [.new, .open, .pending] }
         }
         guard !request.tag.isEmpty else { return }
         guard actor.role != .requester else { throw RequestError("tag", "is for staff") }

@@ -50,7 +50,7 @@ extension ServiceContext {
         except erased: [PrincipalID] = []
     ) async throws {
         let actor = removal.actor
-        guard clusterVersion >= 5, let id = removal.target, let home = shard(of: id),
+        guard let id = removal.target, let home = shard(of: id),
             let record = try await caseRecord(id), !record.mergeSources.isEmpty,
             CaseMachine.actions(openTo: actor, on: record).contains(removal.action.name),
             removal.expectedVersion ?? record.version == record.version,

@@ -70,7 +70,7 @@ extension CustomerService {
 
     /// True if creating this case also writes its customer's profile.
     func writesProfile(_ requester: Requester, by actor: Actor) -> Bool {
-        actor.role.isPerson && context.clusterVersion >= 5 && !requester.name.isEmpty
+        actor.role.isPerson && !requester.name.isEmpty
             && !requester.address.isEmpty && !requester.phone.isEmpty
             && !requester.principal.isUnverified
     }

@@ -69,8 +69,6 @@ extension CustomerService {
         by actor: Actor
     ) async throws -> Bool {
         guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
-        // Shards below version 5 demand a reason.
-        let reason = reason.isEmpty && context.clusterVersion < 5 ? "Customer erased." : reason
         let command = context.command(
             actor,
             target: record.id,
@@ -143,15 +141,10 @@ extension CustomerService {
         report.otherCases = found.sorted(by: >).prefix(Self.otherCasesMax).map(\.description)
     }
 
-    /// Returns each shard's latest cases that hold the text. Below cluster version 5, only titles
-    /// and customers' details can be searched.
+    /// Returns each shard's latest cases that hold the text.
     private func cases(mentioning text: String, by actor: Actor) async throws -> [CaseRecord] {
         var filter = CaseQuery(scope: actor)
         filter.statuses = CaseStatus.allCases
-        guard context.clusterVersion >= 5 else {
-            (filter.words, filter.sort) = (CaseWords(text), .liveFirst)
-            return try await context.queryAll(ListCases(filter)).flatMap(\.records)
-        }
         guard let term = SearchTerm(phrase: text) else { return [] }
         let query = TextQuery(filter: filter, terms: [term], limit: Self.otherCasesMax)
         return try await context.queryAll(SearchTexts(query)).flatMap(\.records)

@@ -57,12 +57,7 @@ extension CustomerService {
     /// Returns cases whose customer may match. Like a search, it scans only the latest cases for
     /// parts of words, and asks the index for the older ones.
     private func candidates(_ words: CaseWords, by actor: Actor) async throws -> [CaseRecord] {
-        var filter = CaseQuery(scope: actor)
-        guard context.clusterVersion >= 5 else {
-            (filter.words, filter.sort, filter.limit) = (words, .liveFirst, Self.foundMax / 2)
-            return try await context.queryAll(ListCases(filter)).flatMap(\.records)
-        }
-        var query = TextQuery(filter: filter, limit: Self.foundMax / 2)
+        var query = TextQuery(filter: CaseQuery(scope: actor), limit: Self.foundMax / 2)
         let share = SearchService.partsMax / context.shards.count
         let scans = try await context.queryAll(
             SearchParts(query: query, words: words, textsMax: share)
@@ -118,7 +113,7 @@ extension ServiceContext {
         limit: Int,
         inNotes: Bool
     ) async throws -> [(profile: ProfileRecord, identities: [PrincipalID])] {
-        guard actor.role.isPerson, clusterVersion >= 5, limit > 0,
+        guard actor.role.isPerson, limit > 0,
             text.utf8.count <= ListService.wordsBytesMax
         else { return [] }
         async let holders = profiles(of: identity(typed: text).map { [$0] } ?? [])

@@ -95,9 +95,7 @@ struct CustomerService: Sendable {
         of customer: Customer,
         by actor: Actor
     ) async throws -> Customer? {
-        guard actor.role.isPerson, context.clusterVersion >= 5,
-            record.requester.principal.isVisitor
-        else { return nil }
+        guard actor.role.isPerson, record.requester.principal.isVisitor else { return nil }
         for text in [record.requester.address, record.requester.phone] {
             guard let identity = context.identity(typed: text),
                 !customer.identities.contains(identity.rawValue)

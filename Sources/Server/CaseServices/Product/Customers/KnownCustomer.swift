@@ -100,10 +100,6 @@ extension ServiceContext {
     ) async throws -> (profiles: [ProfileRecord], pages: [CasePage]) {
         var cases = cases
         cases?.requesters = identities
-        guard clusterVersion >= 5 else {
-            guard let cases else { return ([], []) }
-            return ([], try await queryAll(ListCases(cases)))
-        }
         let shards = try await queryAll(ReadCustomer(identities: identities, cases: cases))
         return (shards.flatMap(\.profiles).sorted { $0.id < $1.id }, shards.map(\.cases))
     }
@@ -133,7 +129,7 @@ extension ServiceContext {
             try Check.name(text, field, bytesMax: CaseLimits.nameBytesMax)
         }.mapError { WireError($0) }.get()
         if let id = KnownCustomer.profileID(in: text) {
-            guard let shard = shard(of: id), clusterVersion >= 5,
+            guard let shard = shard(of: id),
                 let profile = try await query(ReadProfile(id: id), of: shard)
             else { throw WireError.noCustomer(field) }
             // The ID of a profile that was merged away leads to the one that took it in.

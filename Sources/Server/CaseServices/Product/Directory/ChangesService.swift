@@ -207,8 +207,8 @@ extension SystemRecord {
             ].filter { !$0.value.isEmpty }
         case .view(let record): record.view.values
         case .reply(let reply):
-            reply.message(under: .first).values.merging(reply.steps?.values ?? [:]) { $1 }
-        default: (item as? any PublishedItem)?.message(under: .first).values ?? [:]
+            reply.message.values.merging(reply.steps?.values ?? [:]) { $1 }
+        default: (item as? any PublishedItem)?.message.values ?? [:]
         }
     }
 }

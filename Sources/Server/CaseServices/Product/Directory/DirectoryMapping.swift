@@ -48,7 +48,7 @@ extension Principal {
 }
 
 extension CannedReply: PublishedItem {
-    func message(under version: ClusterVersion) -> SavedReply {
+    var message: SavedReply {
         .with { ($0.name, $0.text, $0.steps) = (name, text, steps ?? MacroSteps()) }
     }
 }
@@ -71,43 +71,42 @@ extension CustomFieldRecord: PublishedItem {
         }
     }
 
-    func message(under version: ClusterVersion) -> CustomField { definition }
+    var message: CustomField { definition }
 }
 
 extension TeamRecord: PublishedItem {
-    func message(under version: ClusterVersion) -> Team {
+    var message: Team {
         .with { ($0.name, $0.displayName) = (name, title) }
     }
 }
 
 extension WorkQueue: PublishedItem {
-    func message(under version: ClusterVersion) -> Queue { Queue(self, under: version) }
+    var message: Queue { Queue(self) }
 }
 
 extension DirectoryEntry: PublishedItem {
-    func message(under version: ClusterVersion) -> Principal { Principal(self) }
+    var message: Principal { Principal(self) }
 }
 
 extension MailboxRecord: PublishedItem {
-    func message(under version: ClusterVersion) -> Mailbox { Mailbox(self) }
+    var message: Mailbox { Mailbox(self) }
 }
 
 extension MailProviderRecord: PublishedItem {
-    func message(under version: ClusterVersion) -> MailProvider { MailProvider(self) }
+    var message: MailProvider { MailProvider(self) }
 }
 
 extension Queue {
     /// The `remind_after` value that turns reminders off.
     static let never = "never"
 
-    init(_ queue: WorkQueue, under version: ClusterVersion = .first) {
+    init(_ queue: WorkQueue) {
         self.init()
         name = queue.id.rawValue
         team = queue.team.rawValue
         displayName = queue.title
         addresses = queue.recipients
-        keepsOpen = queue.service.keepsOpen
-        commentPends = version < 5 ? queue.commentPends : !keepsOpen
+        commentPends = !queue.service.keepsOpen
         acknowledges = queue.acknowledges
         signature = queue.signature
         skills = queue.requiredSkills
@@ -125,8 +124,6 @@ extension Queue {
         remindAfter = noReply.remindsAfter.map { "\($0)" } ?? Self.never
         reminder = noReply.reminder
         silenceAfter = "\(noReply.endsAfter)"
-        silenceSolves = noReply.solves && version < 5
-        silenceMessage = noReply.farewell
         helpers = queue.helpers.map(\.rawValue)
     }
 }

@@ -9,7 +9,7 @@ import ShardRuntime
 /// A directory item that clients see as a message of the API, in lists and in the audit log.
 protocol PublishedItem: DirectoryItem {
     associatedtype Message: CallMessage
-    func message(under version: ClusterVersion) -> Message
+    var message: Message { get }
 }
 
 /// Registers the calls that put, remove and list a kind of item.
@@ -117,9 +117,7 @@ extension DirectoryService {
             of state: SystemState,
             into entries: WritableKeyPath<Response, [Item.Message]>
         ) -> Response {
-            cut(state.all(type), into: entries, name: \.name) {
-                $0.message(under: state.clusterVersion)
-            }
+            cut(state.all(type), into: entries, name: \.name) { $0.message }
         }
     }
 }

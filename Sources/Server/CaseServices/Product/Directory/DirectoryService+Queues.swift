@@ -37,7 +37,6 @@ extension DirectoryService {
                 team: TeamID(try named(found.team, "queue.team")),
                 recipients: recipients,
                 requiredSkills: found.skills,
-                commentPends: found.commentPends && context.clusterVersion < 5,
                 aiSendsUnseen: found.aiSendsUnseen,
                 isAIFirst: found.aiFirst,
                 offerTime: offerTime,
@@ -98,19 +97,13 @@ extension DirectoryService {
                 hours: hours,
                 callsForHelp: queue.callsForHelp,
                 noReply: noReply,
-                keepsOpen: queue.keepsOpen && context.clusterVersion >= 5
+                keepsOpen: queue.commentPends == false
             )
         } catch { throw WireError(error) }
     }
 
     /// Parses a queue's rule for customers who do not reply.
     private func noReply(_ queue: Queue) throws(WireError) -> NoReplyRule {
-        guard !queue.silenceSolves || context.clusterVersion < 5 else {
-            throw WireError.invalid(
-                "queue.silence_solves",
-                "was withdrawn: a person resolves a case"
-            )
-        }
         let usual = NoReplyRule()
         func time(_ text: String, _ field: String) throws(WireError) -> TimeSpan {
             guard let time = TimeSpan(text) else {
@@ -128,9 +121,7 @@ extension DirectoryService {
         return NoReplyRule(
             remindsAfter: remindsAfter,
             reminder: queue.reminder,
-            endsAfter: try time(endsAfter, "queue.silence_after"),
-            solves: queue.silenceSolves,
-            farewell: queue.silenceMessage
+            endsAfter: try time(endsAfter, "queue.silence_after")
         )
     }
 

@@ -86,7 +86,7 @@ extension DirectoryService {
     func complete(_ reply: MessageReply<Principal>, with me: Principal) {
         let (state, now) = (context.system.machine.state, context.clock.now())
         let end = now + SystemLimits.sessionLife
-        guard me.role != .requester, state.clusterVersion >= 5,
+        guard me.role != .requester,
             let hash = reply.context.metadata["authorization"].flatMap(BearerToken.hash),
             let session = state.token(ofHash: hash), let expiresAt = session.expiresAt,
             expiresAt + SystemLimits.sessionRenewalInterval <= end, state.isRenewable(session),

@@ -29,7 +29,7 @@ struct WidgetService: Sendable {
         }
         directory.remove(&router, DirectoryMethods.removeWidget) { .removeWidget($0) }
         directory.list(&router, DirectoryMethods.listWidgets, WidgetRecord.self, into: \.widgets)
-        context.serveAdmin(&router, DirectoryMethods.newSigningKey, since: 5, newSigningKey)
+        context.serveAdmin(&router, DirectoryMethods.newSigningKey, newSigningKey)
     }
 
     @Sendable private func newSigningKey(
@@ -58,7 +58,7 @@ struct WidgetService: Sendable {
 }
 
 extension WidgetRecord: PublishedItem {
-    func message(under version: ClusterVersion) -> Widget {
+    var message: Widget {
         .with {
             ($0.name, $0.queue, $0.sites, $0.colour) = (name, queue.rawValue, sites, colour)
             ($0.greeting, $0.privacyLink) = (greeting, privacyLink)

@@ -95,14 +95,12 @@ struct FilesService: Sendable {
         }
     }
 
-    /// Returns nil below cluster version 5, whose shards keep no budgets.
     private func budgets(
         for request: UploadRequest,
         of holder: String,
         isCustomer: Bool
-    ) throws -> Upload? {
+    ) throws -> Upload {
         let context = cases.context
-        guard context.system.machine.state.clusterVersion >= 5 else { return nil }
         let part = max(Self.clusterBytesMax / UInt64(context.shards.count), Self.unattachedBytesMax)
         return Upload(
             caseID: request.caseIDText.isEmpty ? nil : try cases.locate(request.caseIDText).0,
@@ -269,13 +267,7 @@ extension GetFile: CaseRead {
             !file.isRedacted, request.chunk < file.chunkCount
         else { throw missing }
         if case .replyScheduled = entry.event, caller.role == .aiAgent { throw missing }
-        // A mail from before version 5 may have its attachments only in its raw bytes.
-        let content =
-            try shard.chunk(UInt64(request.chunk), of: file.sha256)
-            ?? shard.raw(of: id, entry: entry.number, includeStaff: isStaff).flatMap {
-                try OlderMails.mail($0).files[file.sha256]?.chunk(Int(request.chunk))
-            }
-        guard let content else {
+        guard let content = try shard.chunk(UInt64(request.chunk), of: file.sha256) else {
             throw WireError(
                 code: missing.code,
                 kind: .notFound,

@@ -25,7 +25,6 @@ struct CallJob: Sendable {
     private var state: SystemState { context.system.machine.state }
 
     func run() async throws -> SubmitResponse {
-        guard state.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
         if let id = try await claimedCase() { return try await report(on: id) }
         guard !isInternal else { return ignored }
         let cases = try await customersCases()

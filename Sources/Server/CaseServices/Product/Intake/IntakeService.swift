@@ -92,7 +92,6 @@ struct IntakeService: Sendable {
         // This mail is being read again after a restore from a backup. It was acknowledged before
         // the restore, so do not acknowledge it twice.
         if isReread { contact.allowsAutomaticAnswer = false }
-        contact.storesFullText = state.clusterVersion >= 5
         // The attachments were stripped from the raw mail but are stored as separate files. Remove
         // the note that says they were left out.
         if !contact.files.isEmpty { contact.details.removeAll { $0.name == "left-out" } }
@@ -155,7 +154,7 @@ struct IntakeService: Sendable {
         voicemail: [UInt8]
     ) async throws -> (call: ReportedCall, kept: [UInt8])? {
         let state = context.system.machine.state
-        let (code, masks) = (state.settings.countryCode, state.masksCardNumbers)
+        let (code, masks) = (state.settings.countryCode, state.settings.masksCardNumbers)
         return try await parsing(bytes: bytes.count + voicemail.count) {
             let bytes = masks ? RecordCards.masked(bytes) : bytes
             return try CallEventParser.parse(bytes, voicemail: voicemail, countryCode: code)
@@ -200,7 +199,7 @@ struct IntakeService: Sendable {
             domains: state.mailDomains,
             forms: state.settings.mailForms
         )
-        centre.masksCardNumbers = state.masksCardNumbers
+        centre.masksCardNumbers = state.settings.masksCardNumbers
         return try await parsing(bytes: bytes.count) { [centre] in
             let bytes = way != .email && centre.masksCardNumbers ? RecordCards.masked(bytes) : bytes
             switch way {
@@ -357,7 +356,7 @@ extension IncomingContact {
             attachments: attachments.prefix(CaseLimits.attachmentsMax).map(Attachment.init),
             raw: raw,
             html: html,
-            fullText: channel == .email && storesFullText ? (isFolded ? fullText : "") : nil,
+            fullText: channel == .email && isFolded ? fullText : "",
             arrivedAt: arrivedAt ?? .zero
         )
     }

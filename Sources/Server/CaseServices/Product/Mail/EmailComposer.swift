@@ -123,8 +123,9 @@ struct EmailComposer {
 
     /// A shard does not know the company's language, so it may give a usual text in English.
     private var text: String {
-        let usual = [AutomaticText.reminder, .farewell].first { $0.text(.english) == message.text }
-        return usual.flatMap { message.isAutomatic ? $0.text(t) : nil } ?? message.text
+        let usual = AutomaticText.reminder
+        return message.isAutomatic && message.text == usual.text(.english)
+            ? usual.text(t) : message.text
     }
 
     /// The built-in AI agent's message is an article's Markdown. Its title links to the help center.
@@ -146,7 +147,7 @@ struct EmailComposer {
 
     /// The links to the customer's page, with the sentences around them.
     private var actions: [EmailLayout.Block] {
-        let isByAI = message.notice != nil
+        let isByAI = message.isByAI
         var blocks: [EmailLayout.Block] = isByAI ? [.plain(AutomaticText.aiDisclosure.text(t))] : []
         // An AI agent's reply always asks, because only the customer can confirm its solution.
         if !link.isEmpty, isByAI || message.solves && settings.asksSatisfaction {

@@ -82,9 +82,6 @@ struct EmailPreviews: Sendable {
         try CasesService.requireReader(actor)
         let (id, shard) = try cases.locate(request.caseIDText)
         let query = ReadOutboundMessage(id: id, entry: request.number, viewer: actor)
-        guard context.clusterVersion >= query.versionNeeded else {
-            throw WireError(CaseRefusal.needsVersion(query.versionNeeded))
-        }
         guard let message = try await context.query(query, of: shard) else {
             throw WireError(
                 code: WireError.Code.notFound,

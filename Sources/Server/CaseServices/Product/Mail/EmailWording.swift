@@ -45,8 +45,6 @@ enum AutomaticText: String, CaseIterable {
     case acknowledgement
     /// Is sent once while the case waits for the customer, unless the queue has its own.
     case reminder
-    /// Is sent when a case is resolved for lack of a reply, unless the queue has its own.
-    case farewell
     /// Follows an AI agent's reply that no person has reviewed.
     case aiDisclosure
 
@@ -72,8 +70,6 @@ enum AutomaticText: String, CaseIterable {
                 + "\n\n" + t("If you want to add something, reply to this email.")
         case .reminder:
             t("We are waiting for your reply before we can continue. Just reply to this email.")
-        case .farewell:
-            t("We have not heard from you, so we assume that your case is resolved.")
         case .aiDisclosure:
             t("An AI agent wrote this reply, not a person. To reach a person, reply to this email.")
         }

@@ -5,19 +5,16 @@ import CaseStore
 import Primitives
 import Translations
 
-extension ShardReader {
-    /// Returns the usual text of an automatic reminder or final notice to a customer who has not
-    /// replied. These entries are stored without text unless the queue defines its own. Returns nil
-    /// for any other entry.
-    func usualText(of entry: HistoryEntry, in id: CaseID) throws -> AutomaticText? {
-        guard entry.role == .system, !entry.isRedacted, case .commentAdded = entry.event,
-            entry.event.outgoingMail?.text.isEmpty == true
-        else {
-            return nil
-        }
-        return try resolves(entry, in: id) ? .farewell : .reminder
+extension HistoryEntry {
+    /// The usual text of a reminder, which is stored without text unless the queue defines its own.
+    /// Nil for any other entry.
+    var usualText: AutomaticText? {
+        guard role == .system, !isRedacted, case .commentAdded = event else { return nil }
+        return event.outgoingMail?.text.isEmpty == true ? .reminder : nil
     }
+}
 
+extension ShardReader {
     /// Whether the command that wrote a public message also resolved the case.
     func resolves(_ entry: HistoryEntry, in id: CaseID) throws -> Bool {
         // A change of owner and the mark of a reopening may stand between the two.

@@ -33,9 +33,7 @@ extension ReadOutboundMessage {
         outbound.by = last.by
         outbound.isAutomatic = !replies.contains { $0.role.isPerson }
         outbound.solves = outbound.record.status == .resolved
-        if replies.contains(where: { $0.role == .aiAgent }) {
-            outbound.notice = AutomaticText.aiDisclosure.text(.english)
-        }
+        outbound.isByAI = replies.contains { $0.role == .aiAgent }
         // An address that was only typed may be a stranger's, who must not get the visitor's words.
         guard !outbound.record.hasUnsignedVisitor else { return }
         outbound.answered = try answered(by: last, for: nil, of: outbound.record, shard)

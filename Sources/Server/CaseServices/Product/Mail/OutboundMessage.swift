@@ -62,7 +62,7 @@ extension ReadOutboundMessage: ShardQuery {
                 limit: 1,
                 includeStaff: false
             ).first : nil
-        let usual = try shard.usualText(of: found, in: id)
+        let usual = found.usualText
         var outbound = OutboundMessage(
             record: record,
             text: usual?.text(language.flatMap(Language.forEmails) ?? .english) ?? text,
@@ -72,7 +72,7 @@ extension ReadOutboundMessage: ShardQuery {
             references: keys,
             isAnswer: found.role.isStaff || found.role == .system,
             isAutomatic: !found.role.isPerson,
-            notice: found.role == .aiAgent ? AutomaticText.aiDisclosure.text(.english) : nil,
+            isByAI: found.role == .aiAgent,
             solves: viewer == nil ? solution?.number == entry : try shard.resolves(found, in: id),
             language: language,
             forwarded: try forwarded(by: mail, of: record, shard),

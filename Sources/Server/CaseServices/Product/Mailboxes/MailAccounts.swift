@@ -110,11 +110,9 @@ final class MailAccounts: Sendable {
 
     /// Ends every node's pauses for a mailbox, because its sign-ins have just worked.
     func noteWorkingSignIn(of address: String) async throws {
-        let version = context.system.machine.state.clusterVersion
-        guard version >= 5 else { return }
         try await update(address) {
             $0.signedInAt = context.clock.now()
-            $0.set(\.sendingProblem, to: "", version)
+            $0.set(\.sendingProblem, to: "")
         }
     }
 
@@ -244,7 +242,7 @@ final class MailAccounts: Sendable {
         let state = context.system.machine.state
         guard state.mailbox(address)?[keyPath: part] != words else { return }
         do {
-            try await update(address) { $0.set(part, to: words, state.clusterVersion) }
+            try await update(address) { $0.set(part, to: words) }
         } catch {
             log.notice("failed to record a mailbox's status", metadata: ["reason": "\(error)"])
         }

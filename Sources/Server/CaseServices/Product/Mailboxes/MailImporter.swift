@@ -133,7 +133,6 @@ final class MailImporter: Sendable {
     func settle(_ address: String) async throws { try await record(nil, adding: 0, address) }
 
     private func record(_ begun: BegunMail?, adding more: UInt32, _ address: String) async throws {
-        guard context.system.machine.state.clusterVersion >= 5 else { return }
         let last = finished.withLock { $0[address] }
         try await accounts.update(address) { mailbox in
             mailbox.begun.removeAll {
@@ -165,9 +164,7 @@ final class MailImporter: Sendable {
             if let sentAt = contact.sentAt, sentAt + Self.backlogAge < mailbox.connectedAt {
                 contact.allowsAutomaticAnswer = false
             }
-            if context.system.machine.state.clusterVersion >= 5 {
-                contact.arrivedAt = arrivedAt.map { max(.zero, min($0, context.clock.now())) }
-            }
+            contact.arrivedAt = arrivedAt.map { max(.zero, min($0, context.clock.now())) }
             let response = try await intake.take(
                 contact,
                 raw: kept,
@@ -227,9 +224,7 @@ final class MailImporter: Sendable {
         let name = "\(mailbox.address) \(begun.uidValidity) \(begun.uid)"
         try await list(SHA256Digest(hashing: Array(name.utf8)), "an email \(reason)", mailbox)
         // The attempts stay on record: the email may still be in the inbox after the next crash.
-        if context.system.machine.state.clusterVersion >= 5 {
-            try await accounts.update(mailbox.address) { $0.gaveUpAt = context.clock.now() }
-        }
+        try await accounts.update(mailbox.address) { $0.gaveUpAt = context.clock.now() }
         return refused(by: mailbox)
     }
 

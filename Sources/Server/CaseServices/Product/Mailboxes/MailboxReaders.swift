@@ -17,9 +17,6 @@ final class MailboxReaders: MailboxProgress {
     private static let interval = Duration.seconds(20)
     /// How often the directory is checked for new mailboxes, keys and sign-ins.
     private static let checkInterval = Duration.milliseconds(500)
-    /// Below cluster version 5, a new coordinator closes no cases until it has checked every
-    /// mailbox for customer replies. This is the maximum time that it waits.
-    private static let firstReadTimeMax = Duration.seconds(600)
     /// How often to update `emptiedAt`, the time at which a mailbox's inbox was last fully read.
     /// Each update costs a replicated command.
     private static let emptiedInterval = TimeSpan.seconds(6 * 3_600)
@@ -29,9 +26,6 @@ final class MailboxReaders: MailboxProgress {
     private struct State {
         var isStopping = false
         var running: Set<String> = []
-        /// The Raft term in which this node is the coordinator, the time at which it took that
-        /// role, and the mailboxes that it has read completely since then.
-        var epoch: (term: Term, since: ContinuousClock.Instant, read: Set<String>)?
         /// For each mailbox, the start of the last read that left no email unread.
         var readAt: [String: Timestamp] = [:]
         /// The mailboxes to read without waiting for new mail.
@@ -52,17 +46,6 @@ final class MailboxReaders: MailboxProgress {
     ) {
         (self.accounts, self.log) = (accounts, log)
         importer = MailImporter(accounts: accounts, intake: intake, metrics: metrics, log: log)
-    }
-
-    var awaitsMail: Bool {
-        let (term, mailboxes) = (
-            context.system.replica.leadership.term, context.system.machine.state.mailboxes
-        )
-        guard let epoch = state.withLock({ $0.epoch }), epoch.term == term else {
-            return !mailboxes.isEmpty
-        }
-        return epoch.since + Self.firstReadTimeMax > .now
-            && mailboxes.contains { !epoch.read.contains($0.address) }
     }
 
     var reads: [MailboxRead] {
@@ -87,8 +70,6 @@ final class MailboxReaders: MailboxProgress {
                         + directory.mailProviders.map(\.secret)
                 )
                 guard context.system.isLeader, !directory.isClosed else { continue }
-                let term = context.system.replica.leadership.term
-                state.withLock { if $0.epoch?.term != term { $0.epoch = (term, .now, []) } }
                 for mailbox in directory.mailboxes
                 where state.withLock({ $0.running.insert(mailbox.address).inserted }) {
                     group.addTask { [self] in
@@ -190,10 +171,7 @@ final class MailboxReaders: MailboxProgress {
         state.withLock { _ = $0.wanted.remove(address) }
         let began = context.clock.now()
         let result = try await reader.read(mailbox, connection)
-        state.withLock {
-            $0.epoch?.read.insert(address)
-            if result.isComplete { $0.readAt[address] = began }
-        }
+        if result.isComplete { state.withLock { $0.readAt[address] = began } }
         await report(result.problem, of: address, readAt: began)
     }
 
@@ -206,10 +184,9 @@ final class MailboxReaders: MailboxProgress {
             )
         }
         do {
-            let version = context.system.machine.state.clusterVersion
             try await accounts.update(address) {
                 let hasGivenUp = problem.isEmpty && $0.gaveUpAt + Self.gaveUpShownTime > readAt
-                $0.set(\.readingProblem, to: hasGivenUp ? MailImporter.gaveUp : problem, version)
+                $0.set(\.readingProblem, to: hasGivenUp ? MailImporter.gaveUp : problem)
                 if problem.isEmpty, $0.emptiedAt + Self.emptiedInterval < readAt {
                     $0.emptiedAt = readAt
                 }
@@ -221,16 +198,8 @@ final class MailboxReaders: MailboxProgress {
 }
 
 extension MailboxRecord {
-    /// Sets one part of `problem`. Below cluster version 5, only the reader's part is kept.
-    mutating func set(
-        _ part: WritableKeyPath<MailboxRecord, String>,
-        to words: String,
-        _ version: ClusterVersion
-    ) {
-        guard version >= 5 else {
-            if part == \MailboxRecord.readingProblem { problem = words }
-            return
-        }
+    /// Sets one part of `problem`.
+    mutating func set(_ part: WritableKeyPath<MailboxRecord, String>, to words: String) {
         self[keyPath: part] = words
         problem = [readingProblem, sendingProblem, sentFolderProblem].filter { !$0.isEmpty }
             .joined(separator: "; ")

@@ -37,7 +37,7 @@ struct MailboxService: Sendable {
         serve(&router, MailboxesMethods.put, put)
         serve(&router, MailboxesMethods.authorize, authorize)
         serve(&router, MailboxesMethods.putProvider, putProvider)
-        context.serveAdmin(&router, MailboxesMethods.chooseImports, since: 5, chooseImports)
+        context.serveAdmin(&router, MailboxesMethods.chooseImports, chooseImports)
         let tests = TestMails(accounts)
         serve(&router, MailboxesMethods.test) { request, _ in
             guard !state.isClosed else {
@@ -62,7 +62,7 @@ struct MailboxService: Sendable {
         _ method: ProtocolMethod<Request, Response>,
         _ handler: @escaping @Sendable (Request, Actor) async throws -> Response
     ) {
-        context.serveAdmin(&router, method, since: 3) { request, actor in
+        context.serveAdmin(&router, method) { request, actor in
             do {
                 return try await handler(request, actor)
             } catch let error as MailServerError where error.isDenied {
@@ -184,10 +184,7 @@ struct MailboxService: Sendable {
         if !request.smtpPassword.isEmpty {
             sealed.smtpSecret = try context.secretKeys.seal(request.smtpPassword)
         }
-        // Below version 5 every email is imported, and an explicit other choice is refused.
-        if let survey, survey.leavesAny, state.clusterVersion >= 5 || choice != .undecided {
-            sealed.backlog = survey.backlog
-        }
+        if let survey, survey.leavesAny { sealed.backlog = survey.backlog }
         sealed.choose(choice)
         let name = request.mailbox.queue
         let queue = name.isEmpty ? state.queueID(ofMailbox: mailbox.address) : QueueID(name)
@@ -242,7 +239,7 @@ struct MailboxService: Sendable {
             takesTags: known?.takesTags ?? false,
             smtpUser: given.smtpUser,
             usesRelay: usesRelay,
-            signedInAt: state.clusterVersion >= 5 ? context.clock.now() : .zero,
+            signedInAt: context.clock.now(),
             backlog: known?.backlog
         )
     }

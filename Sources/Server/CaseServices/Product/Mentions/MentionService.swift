@@ -68,7 +68,6 @@ struct MentionService: Sendable {
         besides author: PrincipalID
     ) -> [Principal] {
         let (state, typed) = (context.system.machine.state, words.lowercased())
-        guard state.clusterVersion >= 5 else { return [] }
         let found = state.principals.lazy.filter { person in
             guard person.role.hasTeams, person.id != author else { return false }
             let texts = [person.name[...]] + person.title.split(separator: " ")

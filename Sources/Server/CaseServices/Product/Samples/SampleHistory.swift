@@ -65,7 +65,6 @@ struct SampleHistory: Sendable {
     /// Erases the profiles that began as a sample customer's. A real customer's profile stays, even
     /// if a sample was merged into it.
     func eraseProfiles(of samples: [PrincipalID]) async throws {
-        guard context.clusterVersion >= 5 else { return }
         for profile in try await context.profiles(of: samples)
         where profile.identities.first.map(samples.contains) == true {
             try await customers.eraseProfile(profile.id)

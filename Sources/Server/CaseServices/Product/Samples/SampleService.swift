@@ -37,7 +37,6 @@ struct SampleService: Sendable {
     private func add(_ request: SamplesRequest, _ actor: Actor) async throws -> SamplesResponse {
         let known = try await samples(for: actor)
         let addresses = known.filter { !SampleHistory.contains($0) }.map(\.requester.address)
-        guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
         let scope = try context.scope(actor, IntakeMethods.addSamples.path, request)
         let batch = Hex.encode(scope.digest.bytes.prefix(12))
         let hasArticles = try await SampleArticles(context: context).add()

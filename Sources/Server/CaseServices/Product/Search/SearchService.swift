@@ -58,10 +58,7 @@ struct SearchService: Sendable {
             isFirst
             ? context.findProfiles(plan.words, for: actor, limit: Self.customersMax, inNotes: true)
             : []
-        let next =
-            state.clusterVersion >= 5
-            ? try await fill(&response, query, plan, actor)
-            : try await fillFromTitles(&response, query, plan)
+        let next = try await fill(&response, query, plan, actor)
         response.customers = try await customers
         for index in response.hits.indices { response.hits[index].nameStaff(state) }
         if let next {
@@ -189,30 +186,6 @@ struct SearchService: Sendable {
             }
             return (hits, unread.max())
         }
-    }
-
-    /// Searches a cluster below version 5, whose nodes may have no index, as a list does.
-    private func fillFromTitles(
-        _ response: inout SearchResponse,
-        _ query: TextQuery,
-        _ plan: SearchPlan
-    ) async throws -> CaseID? {
-        response.titlesOnly = true
-        guard plan.asksIndex || plan.parts != nil else { return nil }
-        var list = query.filter
-        (list.sort, list.limit) = (.createdDescending, query.limit + 1)
-        list.words = plan.parts ?? CaseWords(query.terms.flatMap(\.words).joined(separator: " "))
-        list.after = query.below.map { CaseSortKey([-Int64($0.rawValue)]) }
-        let pages = try await context.queryAll(ListCases(list)).map { page in
-            TextPage(
-                records: page.records.filter(query.admits),
-                next: page.next.flatMap { CaseID(rawValue: UInt64(-$0.parts[0])) }
-            )
-        }
-        let budget = PageBudget(itemsMax: query.limit)
-        let (taken, next) = Self.merge(pages, below: query.below, within: budget)
-        response.hits = taken.map { SearchHit($0, query.terms, plan.parts) }
-        return next
     }
 }
 

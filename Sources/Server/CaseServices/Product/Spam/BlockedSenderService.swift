@@ -52,7 +52,7 @@ struct BlockedSenderService: Sendable {
 }
 
 extension BlockedSenderRecord: PublishedItem {
-    func message(under version: ClusterVersion) -> BlockedSender {
+    var message: BlockedSender {
         .with {
             ($0.name, $0.blockedAtMs, $0.blockedBy) = (name, blockedAt.rawValue, blockedBy.rawValue)
             $0.caseIDText = caseID?.description ?? ""

@@ -29,6 +29,8 @@ struct ReportPlan: Sendable {
     /// The report without its numbers.
     private var empty = CaseReport()
     private var slices: [Slice] = []
+    /// True if the breakdown has rows for each point of the series.
+    private let isByPoint: Bool
 
     /// - Throws: INVALID_ARGUMENT, which names the field.
     init(_ request: ReportRequest, zone: ZoneRules, now: Timestamp) throws(WireError) {
@@ -69,14 +71,15 @@ struct ReportPlan: Sendable {
         let starts = slices.map { max(0, $0.start) / Self.quarterSeconds }
         let after = [end / Self.quarterSeconds, StatisticsKey.now]
         let filter = try Self.filter(of: request)
-        let part = request.by.flatMap {
-            StatisticsQuery.Part(rawValue: UInt8(clamping: $0.rawValue))
-        }
+        isByPoint = !request.seriesBy.isEmpty
+        let parts = try Self.parts(of: request)
+        let points = slices.map(\.point)
+        let pointStarts = starts.indices.filter { $0 == 0 || points[$0] != points[$0 - 1] }
+        let bounds = pointStarts.prefix(isByPoint ? .max : 1).map { starts[$0] } + after
         query = ReadReport(
             series: StatisticsQuery(bounds: starts + after, filter: filter),
-            groups: part.map {
-                StatisticsQuery(bounds: starts.prefix(1) + after, parts: [$0], filter: filter)
-            }
+            groups: parts.isEmpty
+                ? nil : StatisticsQuery(bounds: bounds, parts: parts, filter: filter)
         )
     }
 
@@ -109,13 +112,35 @@ struct ReportPlan: Sendable {
         let present = CaseStatistics(backlog: figures(slices.count).backlog)
         report.now = Statistics(StatisticsGroup(), present, day: "")
         report.busiestHours = hours.map { UInt64(clamping: $0) }
-        report.groups = StatisticsRow.sum(shards.flatMap(\.groups), periods: 2)
-            .filter { $0.key.period == 0 && $0.value != CaseStatistics() }
-            .map { Statistics($0, $1, day: empty.firstDay) }.sorted(by: Statistics.precedes)
+        let labels = empty.series.prefix(isByPoint ? .max : 1)
+        var rows = labels.map { _ in [Statistics]() }
+        let groups = StatisticsRow.sum(shards.flatMap(\.groups), periods: labels.count + 1)
+        for (group, figures) in groups
+        where group.period < labels.count && figures != CaseStatistics() {
+            var row = Statistics(group, figures, day: labels[group.period].day)
+            if isByPoint { row.hour = labels[group.period].hour }
+            rows[group.period].append(row)
+        }
+        report.groups = rows.flatMap { $0.sorted(by: Statistics.precedes) }
         guard report.groups.count <= StatisticsService.rowsMax else {
             throw StatisticsService.tooMany
         }
         return report
+    }
+
+    /// Returns the dimensions of the breakdown.
+    private static func parts(of request: ReportRequest) throws(WireError) -> [StatisticsQuery.Part]
+    {
+        guard request.by == nil || request.seriesBy.isEmpty else {
+            throw .invalid("series_by", "can't be combined with by")
+        }
+        let asked = request.by.map { [$0] } ?? request.seriesBy
+        guard request.tag.isEmpty || !asked.contains(.tag) else {
+            throw .invalid("tag", "can't be combined with a breakdown by tag")
+        }
+        return StatisticsQuery.Part.allCases.filter { part in
+            asked.contains { $0.rawValue == part.rawValue }
+        }
     }
 
     /// Returns the numbers of the period's days.
@@ -157,9 +182,6 @@ struct ReportPlan: Sendable {
                 throw .invalid(field, "is too long for a name")
             }
             return text.isEmpty ? nil : text
-        }
-        guard request.tag.isEmpty || request.by != .tag else {
-            throw .invalid("tag", "can't be combined with a breakdown by tag")
         }
         return StatisticsGroup(
             queue: try name(request.queue, "queue").map { QueueID($0) },

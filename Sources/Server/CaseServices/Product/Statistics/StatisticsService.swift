@@ -6,11 +6,9 @@ import Primitives
 import RPC
 import RPCServer
 
-/// Implements `Figures` and `Report` of `casecluster.v1.Cases`: statistics in the cluster's time
+/// Implements `Report` of `casecluster.v1.Cases`: statistics in the cluster's time
 /// zone, summed over all shards.
 struct StatisticsService: Sendable {
-    /// The maximum number of days per response.
-    static let daysMax: UInt32 = 366
     /// The maximum number of rows per response, chosen so that the response fits into one message.
     static let rowsMax = 10_000
 
@@ -21,7 +19,6 @@ struct StatisticsService: Sendable {
     let context: ServiceContext
 
     func register(in router: inout RPCRouter) {
-        router.unary(CasesMethods.figures, calling: figures)
         router.unary(CasesMethods.report, calling: report)
     }
 
@@ -47,56 +44,18 @@ struct StatisticsService: Sendable {
             }
         }
     }
-
-    @Sendable
-    private func figures(_ request: FiguresRequest, _ reply: MessageReply<FiguresResponse>) {
-        context.answering(reply) { actor throws(WireError) in
-            try requireReader(actor)
-            guard request.days <= Self.daysMax else {
-                throw WireError.invalid("days", "must be at most \(Self.daysMax)")
-            }
-            var parts: [StatisticsQuery.Part] = []
-            for (sortKey, part) in request.by.enumerated() {
-                guard let part = StatisticsQuery.Part(rawValue: UInt8(clamping: part.rawValue))
-                else {
-                    throw WireError.invalid("by[\(sortKey)]", "is not known here")
-                }
-                if !parts.contains(part) { parts.append(part) }
-            }
-            let zone = ZoneFiles.rules(named: context.system.machine.state.settings.zone) ?? .utc
-            let days = zone.days(Int(max(1, request.days)), through: context.clock.now())
-            let bounds = days.map { $0.start.rawValue / StatisticsKey.quarterMilliseconds }
-            let filter = context.clusterVersion >= 5 ? StatisticsGroup() : nil
-            let query = StatisticsQuery(bounds: bounds, parts: parts, filter: filter)
-            context.queryAll(ReadStatistics(query), for: reply.context) { result in
-                reply.answer(result) { shards throws(WireError) in
-                    let all = StatisticsRow.sum(shards.joined(), periods: bounds.count - 1)
-                    guard all.count <= Self.rowsMax else { throw Self.tooMany }
-                    let rows = all.map { Statistics($0, $1, day: days[$0.period].name) }
-                    return .with { $0.rows = rows.sorted(by: Statistics.precedes) }
-                }
-            }
-        }
-    }
-}
-
-extension ReadStatistics: ShardQuery {
-    func read(_ shard: ShardReader) throws -> [StatisticsRow] {
-        guard let found = try shard.statistics(query, groupsMax: StatisticsService.rowsMax) else {
-            throw StatisticsService.tooMany
-        }
-        return found.map {
-            StatisticsRow(group: $0, figures: query.filter == nil ? $1.inVersion4 : $1)
-        }
-    }
 }
 
 extension ReadReport: ShardQuery {
     func read(_ shard: ShardReader) throws -> Answer {
-        Answer(
-            series: try ReadStatistics(series).read(shard),
-            groups: try groups.map { try ReadStatistics($0).read(shard) } ?? []
-        )
+        try Answer(series: rows(series, shard), groups: groups.map { try rows($0, shard) } ?? [])
+    }
+
+    private func rows(_ query: StatisticsQuery, _ shard: ShardReader) throws -> [StatisticsRow] {
+        guard let found = try shard.statistics(query, groupsMax: StatisticsService.rowsMax) else {
+            throw StatisticsService.tooMany
+        }
+        return found.map { StatisticsRow(group: $0, figures: $1) }
     }
 }
 

@@ -55,7 +55,6 @@ struct TriggerService: Sendable {
             throw WireError.forbidden(actor.role, needs: "a supervisor")
         }
         try await context.catchUpDirectory()
-        guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
         var trigger = request.trigger
         (trigger.fields, trigger.disabled) = ([], false)
         do throws(SystemRefusal) {
@@ -66,5 +65,5 @@ struct TriggerService: Sendable {
 }
 
 extension Trigger: PublishedItem {
-    func message(under version: ClusterVersion) -> Trigger { self }
+    var message: Trigger { self }
 }

@@ -170,12 +170,11 @@ extension SystemState {
 
     /// The message does not repeat the name, which is anybody's text.
     fileprivate var noWidget: WireError {
-        let advice = clusterVersion < 5 ? "; " + WireError(CaseRefusal.needsVersion(5)).message : ""
-        return WireError(
+        WireError(
             code: WireError.Code.notFound,
             kind: .notFound,
             field: "widget",
-            message: "no such widget" + advice
+            message: "no such widget"
         )
     }
 }

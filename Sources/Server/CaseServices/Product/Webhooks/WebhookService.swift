@@ -25,7 +25,7 @@ final class WebhookService: Sendable {
 
     func register(in router: inout RPCRouter) {
         context.serveAdmin(&router, WebhooksMethods.list) { [self] _, _ in list() }
-        context.serveAdmin(&router, WebhooksMethods.put, since: 5, put)
+        context.serveAdmin(&router, WebhooksMethods.put, put)
         directory.remove(&router, WebhooksMethods.remove) { .removeWebhook($0) }
         context.serveAdmin(&router, WebhooksMethods.secret, secret)
         context.serveAdmin(&router, WebhooksMethods.test) { [self] request, _ in
@@ -75,7 +75,7 @@ final class WebhookService: Sendable {
         let state = state
         return .with {
             $0.webhooks = state.webhooks.map { record in
-                var webhook = record.message(under: state.clusterVersion)
+                var webhook = record.message
                 webhook.problem = state.problem(of: record) ?? ""
                 return webhook
             }
@@ -171,7 +171,7 @@ final class WebhookService: Sendable {
 }
 
 extension WebhookRecord: PublishedItem {
-    func message(under version: ClusterVersion) -> Webhook {
+    var message: Webhook {
         .with {
             ($0.name, $0.url, $0.principal, $0.events) = (name, url, principal, events)
             ($0.textOnly, $0.paused, $0.lastSkipped) = (isTextOnly, isPaused, lastSkipped)

@@ -72,7 +72,7 @@ import Testing
         ]
         #expect(Set(accepted.record.assistanceMarks) == marks)
         var sum = CaseStatistics()
-        for part in accepted.statistics(after: before, by: Fixture.Who.requester.actor).values {
+        for part in accepted.statistics(after: before).values {
             sum.add(part)
         }
         #expect(sum.resolvedByAI == 1 && sum.closed == 1)

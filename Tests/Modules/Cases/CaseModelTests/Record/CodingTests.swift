@@ -113,7 +113,7 @@ import Testing
             "0a4d0a1c0a046f6c6c6510021a07737570706f72744a093139322e302e322e37",  // The actor.
             "10819880a0cb98011a0962070a0573746f636b",  // The case ID and `park` with its reason.
             // The command's remaining fields, from `salt` to `clusterVersion`.
-            "2a1007070707070707070707070707070707308088b2a00262006801",
+            "2a1007070707070707070707070707070707308088b2a00262006806",
             // The idempotency scope: principal, method, key, hash.
             "122f0a046f6c6c6512022f6d1a016b2220",
             String(repeating: "00", count: 32),

@@ -7,7 +7,6 @@ import Testing
     private var now = Fixture.now
     private var record: CaseRecord?
     private var statistics = CaseStatistics()
-    private var facts = ShardFacts()
 
     /// Advances the clock by `seconds`, then performs the action.
     private mutating func act(
@@ -19,9 +18,9 @@ import Testing
         now = now + .seconds(seconds)
         var command = Fixture.command(action, by: actor)
         command.mail = mail
-        let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
+        let step = try CaseMachine.step(record, command, at: now, newID: Fixture.id)
             .get()
-        for more in step.statistics(after: record, by: actor, under: facts.version).values {
+        for more in step.statistics(after: record).values {
             statistics.add(more)
         }
         record = step.record
@@ -55,6 +54,7 @@ import Testing
     @Test mutating func noReplyNeededRestartsTheReopenWindow() throws {
         try askAndSolve()
         try act(says("Thank you!"), by: .requester, after: 6 * 86_400)
+        #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
         try act(.thanks, by: .owner)
         #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
         #expect(statistics.resolved == 1 && statistics.reopened == 0 && statistics.thanks == 1)
@@ -77,26 +77,11 @@ import Testing
         let bare = CaseAction.proposeSolution(note: "", message: "")
         let step = try Fixture.result(record, bare, by: .owner, at: now).get()
         #expect(step.record.status == .resolved && step.events.count == 2)
-        facts.version = 4
-        #expect(throws: CaseRefusal.missing(field: "note")) { try act(bare, by: .owner) }
     }
 
-    @Test mutating func belowVersion5AThankYouKeepsTheAutoCloseDeadline() throws {
-        facts.version = 4
-        try askAndSolve()
-        let closes = now + .days(7)
-        try act(says("Thank you!"), by: .requester, after: 86_400)
-        #expect(record?.status == .open && record?.dueAt == nil && record?.reopenCount == 0)
+    @Test mutating func aFirstMessageIsNoThankYou() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
         #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
-        try act(.thanks, by: .owner)
-        #expect(record?.status == .resolved && record?.dueAt == closes)
-        #expect(record?.waitsSince == nil && record?.reopenCount == 0)
-        // The customer says thanks again just before the case would close. The case then stays
-        // resolved for at least one more day.
-        try act(says("Thanks again!"), by: .requester, after: 6 * 86_400 - 100)
-        try act(.thanks, by: .owner)
-        #expect(record?.dueAt == now + .days(1))
-        #expect(statistics.resolved == 1 && statistics.reopened == 0 && statistics.thanks == 2)
     }
 
     /// Once staff have replied to a message, it can no longer be marked as a mere thank-you.
@@ -130,21 +115,6 @@ import Testing
         try act(.create(call), by: .owner)
         try act(silent, by: .owner)
         #expect(record?.status == .resolved)
-    }
-
-    /// A thank-you message on a closed case creates a follow-up case. Once an agent marks it as a
-    /// thank-you, the statistics no longer count it as a case.
-    @Test mutating func belowVersion5AThankYouFollowUpIsNotCountedAsACase() throws {
-        facts.version = 4
-        var new = Fixture.newCase()
-        new.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)]
-        try act(.create(new), by: .requester)
-        try act(.thanks, by: .agent, after: 90_000)
-        #expect(record?.status == .closed && record?.owner == nil)
-        #expect(statistics.created == 0 && statistics.closed == 0 && statistics.thanks == 1)
-        record = nil
-        try act(.create(Fixture.newCase()), by: .requester)
-        #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
     }
 
     /// The auto-close timer restarts only when a message to the customer has been delivered.
@@ -181,14 +151,8 @@ import Testing
     }
 
     /// Compares the statistics of five cases with values counted by hand. Three of the five are
-    /// solved at first contact. Version 4 counts the last one's two resolutions, and must go on
-    /// doing so for logs that are replayed.
-    @Test(arguments: [(ClusterVersion.newest, UInt64(5)), (4, 6)])
-    mutating func statisticsOfFiveCasesMatchAManualCount(
-        version: ClusterVersion,
-        resolved: UInt64
-    ) throws {
-        facts.version = version
+    /// solved at first contact.
+    @Test mutating func statisticsOfFiveCasesMatchAManualCount() throws {
         // Case 1: the agent proposes a solution, and the customer does not reply.
         try askAndSolve()
         try act(.closeByTimer(asOf: now + .days(7)), by: .system, after: 7 * 86_400)
@@ -222,7 +186,7 @@ import Testing
         #expect(statistics.created == 5 && statistics.closed == 5)
         #expect(statistics.solvedAtOnce == 3)
         #expect(
-            statistics.resolved == resolved && statistics.reopened == 1 && statistics.thanks == 1
+            statistics.resolved == 5 && statistics.reopened == 1 && statistics.thanks == 1
         )
         // Only written replies by people count as first replies, so the phone call and the AI
         // agent's reply are excluded.

@@ -18,10 +18,10 @@ import Testing
     private mutating func act(_ action: CaseAction, by who: Fixture.Who) throws {
         now = now + .seconds(3_600)
         var command = Fixture.command(action, by: who)
-        command.setsPending = facts.version >= 5
+        command.setsPending = true
         let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
             .get()
-        for (key, more) in step.statistics(after: record, by: who.actor, under: facts.version) {
+        for (key, more) in step.statistics(after: record) {
             rows[key, default: CaseStatistics()].add(more)
         }
         for row in rows.values { #expect(row.created >= 0 && row.resolved <= 1) }
@@ -159,19 +159,5 @@ import Testing
         try act(.archive(boundary: now + .seconds(1)), by: .system)
         try act(.undoMerge(defaultQueue: Fixture.queue), by: .supervisor)
         #expect(sum() == CaseStatistics())
-    }
-
-    @Test mutating func aCaseFromBeforeTheUpgradeIsNeitherCountedAgainNorWithdrawn() throws {
-        facts.version = 4
-        try begin()
-        try act(.assignToMe, by: .owner)
-        try act(.proposeSolution(note: "fuse", message: "Change the fuse."), by: .owner)
-        facts.version = 5
-        for _ in 1...2 {
-            try act(.rejectSolution(reason: ""), by: .requester)
-            try act(Self.resolve, by: .owner)
-        }
-        #expect(sum().created == 1 && sum().resolved == 1 && sum().reopened == 1)
-        #expect(sum().firstAnswer.count == 1 && record?.milestones == [])
     }
 }

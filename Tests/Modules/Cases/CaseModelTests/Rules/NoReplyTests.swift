@@ -17,7 +17,6 @@ import Testing
     private var record: CaseRecord?
     private var events: [CaseEvent] = []
     private var rule = NoReplyRule()
-    private var version = ClusterVersion.newest
 
     private mutating func act(
         _ action: CaseAction,
@@ -30,16 +29,16 @@ import Testing
         command.mail = Self.mail
         command.actor.sendsIn = command.actor.queues
         let service = QueueService(hours: Self.hours, noReply: rule)
-        let facts = ShardFacts(service: [Fixture.queue.id: service], version: version)
+        let facts = ShardFacts(service: [Fixture.queue.id: service])
         let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: Fixture.id)
             .get()
         (record, events) = (step.record, step.events)
     }
 
-    private mutating func ask(keepsOpen: Bool = false) throws {
+    private mutating func ask() throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .owner)
-        try act(.requestInfo(question: "Which lamp?", keepsOpen: keepsOpen), by: .owner)
+        try act(.requestInfo(question: "Which lamp?"), by: .owner)
         #expect(record?.timers.isEmpty == true, "nobody has read the question yet")
     }
 
@@ -75,16 +74,15 @@ import Testing
         #expect(due(.noReply) == end)
         try act(.noAnswer, by: .system, at: end)
         #expect(record?.status == .open && record?.owner == Fixture.Who.owner.actor.id)
-        #expect(record?.isUnanswered == true && record?.mayBeOver == true)
+        #expect(record?.isUnanswered == true)
         #expect(record?.waitsSince == nil)
     }
 
-    /// This holds also for a question that was asked before the upgrade.
     @Test mutating func silenceNeverResolvesACase() throws {
-        (rule, version) = (NoReplyRule(solves: true), 4)
+        rule = NoReplyRule(remindsAfter: nil, endsAfter: .days(1))
         try ask()
         try arrive()
-        version = 5
+        #expect(due(.remind) == nil && due(.noReply) == now + .days(1))
         try act(.noAnswer, by: .system, at: due(.noReply))
         #expect(record?.status == .open && events.allSatisfy { $0.outgoingMail == nil })
     }
@@ -111,26 +109,9 @@ import Testing
         #expect(record?.escalation?.target == .queue(Fixture.queue.id))
     }
 
-    @Test mutating func belowVersion5NoReplyResolvesTheCaseIfConfigured() throws {
-        version = 4
-        rule = NoReplyRule(remindsAfter: nil, endsAfter: .days(1), solves: true)
-        try ask()
-        try arrive()
-        let friday = now + .days(1)
-        #expect(due(.remind) == nil && due(.noReply) == friday)
-        try act(.noAnswer, by: .system, at: friday)
-        #expect(record?.status == .resolved && record?.dueAt == nil)
-        try arrive()
-        #expect(record?.dueAt == now + .days(5))
-        // The customer can still reopen the case by replying.
-        try act(.comment(CaseMessage(text: "I was away.")), by: .requester)
-        #expect(record?.status == .open)
-    }
-
     /// A case with a forged sender address gets no automatic mail. The mail would reach a person
     /// who may never have contacted us.
     @Test mutating func forgedSenderGetsNoAutomaticMail() throws {
-        rule = NoReplyRule(solves: true)
         var new = Fixture.newCase()
         let forged = NamedValue(Interaction.sender, Interaction.forged)
         new.firstMessage.interaction = Interaction(channel: .email, info: [forged])
@@ -142,10 +123,9 @@ import Testing
         #expect(record?.noReply?.mailDomain == "")
     }
 
-    @Test mutating func keepsOpenPreventsAutomaticResolution() throws {
-        version = 4
-        rule = NoReplyRule(endsAfter: .seconds(7_200), solves: true)
-        try ask(keepsOpen: true)
+    @Test mutating func aFurtherReplyRestartsTheWait() throws {
+        rule = NoReplyRule(endsAfter: .seconds(7_200))
+        try ask()
         try arrive()
         // The agent's comment restarts the two-hour timeout on Thursday at 16:00. Only one working
         // hour is left that day, so the timeout ends on Friday.

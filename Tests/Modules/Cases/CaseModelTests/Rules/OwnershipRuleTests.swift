@@ -96,18 +96,6 @@ extension RuleTests {
         #expect(taken?.status == .open && taken?.owner == Fixture.Who.agent.actor.id)
     }
 
-    @Test func answerWithoutTakingIsWithdrawn() {
-        let command = Fixture.command(.answerWithoutTaking("We look into it."), by: .supervisor)
-        func result(under version: ClusterVersion) -> Result<CaseStep, CaseRefusal> {
-            let facts = ShardFacts(version: version)
-            return CaseMachine.step(Fixture.record(.new), command, at: Fixture.now, facts: facts)
-        }
-        let waits = result(under: 4).value?.record
-        #expect(waits?.status == .new && waits?.firstResponseAt == Fixture.now)
-        #expect(waits?.waitsSince == nil)
-        #expect(result(under: 5).refusal == .invalid(field: "action", reason: "was withdrawn"))
-    }
-
     @Test func anEscalationToAQueueMovesThere() {
         let action = CaseAction.escalate(
             reason: "an invoice",

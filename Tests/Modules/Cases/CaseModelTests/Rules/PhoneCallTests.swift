@@ -43,7 +43,7 @@ import Testing
             let newID = record == nil ? Fixture.id : Fixture.otherID
             let step = try CaseMachine.step(record, command, at: now, facts: facts, newID: newID)
                 .get()
-            for (key, more) in step.statistics(after: record, by: command.actor) {
+            for (key, more) in step.statistics(after: record) {
                 statistics[key.agent, default: CaseStatistics()].add(more)
             }
             record = step.record

@@ -68,12 +68,10 @@ import Testing
         (.park(reason: "", until: nil), .open), (.waitForExternal(party: "p", reason: ""), .open),
         (.reopen(reason: ""), .resolved), (.delete(reason: ""), .open), (.erase(reason: ""), .open),
     ])
-    func reasonsAreOptionalFromVersion5(action: CaseAction, status: CaseStatus) throws {
+    func reasonsAreOptional(action: CaseAction, status: CaseStatus) throws {
         let (record, command) = (Fixture.record(status), Fixture.command(action, by: .supervisor))
         let after = try CaseMachine.step(record, command, at: Fixture.now).get().record
         #expect(try CaseRecord(decoding: after.encodedBytes) == after)
-        let old = CaseMachine.step(record, command, at: Fixture.now, facts: ShardFacts(version: 4))
-        #expect(old.refusal == .missing(field: "reason"))
     }
 
     /// A first reply or solution skips the status open, but must start the work all the same.
@@ -86,21 +84,6 @@ import Testing
         let after = try CaseMachine.step(record, command, at: Fixture.now).get().record
         #expect(after.status == (name == .comment ? .pending : .resolved))
         #expect(after.team == Fixture.billing && after.firstWorker == command.actor.id)
-    }
-
-    @Test(arguments: [CaseStatus.new, .assigned])
-    func version4NeitherResolvesNorPendsBeforeWorkStarts(status: CaseStatus) {
-        func result(_ name: ActionName) -> Result<CaseStep, CaseRefusal> {
-            var command = Fixture.command(Fixture.action(name, by: .owner), by: .owner)
-            command.queuesWhereCommentPends = [Fixture.queue.id]
-            let facts = ShardFacts(version: 4)
-            return CaseMachine.step(Fixture.record(status), command, at: Fixture.now, facts: facts)
-        }
-        #expect(result(.comment).value?.record.status == .open)
-        #expect(
-            result(.proposeSolution).refusal
-                == .wrongStatus(action: .proposeSolution, status: status)
-        )
     }
 
     @Test func aContactWithoutTextIsAMessageToo() {

@@ -122,7 +122,7 @@ import Testing
             let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
             let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
             record = step.record
-            for more in step.statistics(after: before, by: command.actor).values { sum.add(more) }
+            for more in step.statistics(after: before).values { sum.add(more) }
             counts.append([sum.promised, sum.inTime])
         }
         // Each pair is [targets counted, targets met] after one action above. The second action
@@ -143,7 +143,7 @@ import Testing
             let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
             let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
             record = step.record
-            let statistics = step.statistics(after: before, by: command.actor)
+            let statistics = step.statistics(after: before)
             #expect(
                 statistics.values.map(\.promised) == [1]
                     && statistics.values.map(\.inTime) == [inTime]

@@ -92,7 +92,7 @@ import Testing
         var back = try #require(Fixture.result(binned, .restore, by: .supervisor).value).record
         #expect(back.version == before.version + 2)
         let restore = try #require(Fixture.result(binned, .restore, by: .supervisor).value)
-        let statistics = restore.statistics(after: binned, by: Fixture.Who.supervisor.actor)
+        let statistics = restore.statistics(after: binned)
         #expect(statistics.values.allSatisfy { $0.closed == 0 && $0.resolved == 0 })
         back.version = before.version
         back.changeVersion = before.changeVersion

@@ -20,7 +20,7 @@ import Testing
             statuses.formUnion(life.statuses)
         }
         #expect(
-            actions == Set(ActionName.allCases).subtracting([.answerWithoutTaking]),
+            actions == Set(ActionName.allCases),
             "\(Set(ActionName.allCases).subtracting(actions))"
         )
         #expect(statuses == Set(CaseStatus.allCases))
@@ -162,7 +162,7 @@ private struct Life {
                 ? (.callForHelp(.urgent), .system, now)
                 : (.update(FieldUpdate(priority: .urgent)), .supervisor, now)
         }
-        if record.answeredSolution != nil { return (.thanks, .supervisor, now) }
+        if record.isSolutionAnswered { return (.thanks, .supervisor, now) }
         if record.status == .resolved {
             let replies: [CaseAction] = [
                 .withdraw, .acceptSolution(words: "Fine."), .comment(CaseMessage(text: "Thanks!")),

@@ -7,7 +7,7 @@ enum LifecyclePage {
     /// The diagram names a step that the table does not have.
     struct MissingStep: Error { let status: CaseStatus, action: ActionName }
 
-    private static let rows = CaseMachine.table.filter { $0.withdrawn == nil }
+    private static let rows = CaseMachine.table
 
     /// The steps that the diagram shows. The table supplies their targets.
     private static let mainPath: [(CaseStatus, ActionName)] = [
@@ -165,7 +165,6 @@ enum LifecyclePage {
             "Unless the reply or the queue says to keep it open, or a chat's visitor is there."
         case .replyAwaitsPending: "If the last reply left it open only for the visitor's sake."
         case .answerIsMissing: "If the customer is left without a reply."
-        case .silenceSolves: "If the customer was told so."
         case .aiAgentOwns: "If an AI agent owns it."
         case .agentAnswered: "If an agent answers. They become the owner, even above their limit."
         case .callerWaits: "If the customer's call is missed, or leaves a voicemail."
@@ -206,7 +205,6 @@ enum LifecyclePage {
         case .notAlertedYet: "Once for each reason."
         case .undoesSpam: "For ten minutes after Spam."
         case .notErased: "Unless it is erased."
-        case .carriedBeforeVersion5: nil
         case .carriesMessage, .linkByStaff, .unread, .hasOpenAlert, .noNotes: nil
         }
     }

@@ -12,7 +12,7 @@ import Testing
     private func answeredCase(in shard: ShardFixture) throws -> CaseID {
         let id = try shard.succeed(People.kim, newCase()).id
         var reply = command(People.anna, .comment(CaseMessage(text: "The fuse.")), on: id)
-        (reply.clusterVersion, reply.articles) = (5, ArticleUse(article: .init(id: "fuse")))
+        reply.articles = ArticleUse(article: .init(id: "fuse"))
         shard.log.add(reply)
         try shard.applyPending()
         return id

@@ -3,12 +3,10 @@ import CaseStore
 import Primitives
 import Testing
 
-/// Tests which entries a customer reads, also of cases from before cluster version 5.
+/// Tests which entries a customer reads.
 @Suite struct CustomerHistoryTests {
-    @Test(arguments: [ClusterVersion(rawValue: 4), .newest])
-    func customerReadsNeitherTheFirstNoteNorTheFormerCustomer(version: ClusterVersion) throws {
+    @Test func customerReadsNeitherTheFirstNoteNorTheFormerCustomer() throws {
         let fixture = try ShardFixture()
-        try fixture.apply(.raiseVersion(version))
         let id = try fixture.succeed(People.boss, newCase(), on: nil).id
         func texts() throws -> [String] {
             try fixture.read { try $0.entries(of: id, limit: 100, includeStaff: false) }.compactMap

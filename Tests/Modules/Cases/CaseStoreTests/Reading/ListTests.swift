@@ -122,17 +122,11 @@ import Testing
         }
     }
 
-    /// Some shards begin with the indexes of version 5, some get them last, and some may lack them.
     @Test(arguments: UInt64(1)...9)
     func listsMatchANaiveFilter(seed: UInt64) throws {
         let log = RandomLog(seed: seed, count: 400, hasChats: seed % 3 == 0)
         let (directory, store) = try store(log)
         defer { withExtendedLifetime(directory) {} }
-        if seed % 3 == 1 {
-            var maker = log.maker
-            maker.add(.raiseVersion(.newest))
-            _ = try store.apply(maker.entries)
-        }
         var random = SeededGenerator(seed: seed)
         for round in 0..<60 {
             var query = drawQuery(&random)
@@ -225,7 +219,6 @@ import Testing
         query.needsHelpIn = QueueList([People.queue.id])
         query.isUnread = true
         query.words = CaseWords("lamp")
-        query.mayBeOver = true
         query.includesOthers = true
         #expect(try CaseQuery(decoding: query.encodedBytes) == query)
     }
@@ -277,7 +270,6 @@ import Testing
     @Test func frequentQueriesUseTheirIndexes() throws {
         let fixture = try ShardFixture()
         // This comes before the first read, because EXPLAIN does not notice a changed schema.
-        try fixture.apply(.raiseVersion(.newest))
         func plan(_ sql: String) throws -> String {
             try fixture.store.read { reader throws(StoreError) in
                 let statement = try PreparedStatement(
@@ -298,7 +290,7 @@ import Testing
             _ rows: CaseSelection.Rows = .all
         ) throws -> String {
             let selection = try #require(CaseSelection(query, of: part, rows))
-            return try plan(selection.ids(limit: 1, isIndexed: true).sql)
+            return try plan(selection.ids(limit: 1).sql)
         }
         var queue = CaseQuery(scope: nil)
         queue.queue = People.queue.id

@@ -11,7 +11,6 @@ import Testing
 
     init() throws {
         fixture = try ShardFixture()
-        try fixture.apply(.raiseVersion(.newest))
     }
 
     private func query() -> CaseQuery {
@@ -66,8 +65,8 @@ import Testing
         let selection = try #require(CaseSelection(query(), of: .all))
         #expect(selection.walk == nil && CaseSelection(query(), of: .archived) == nil)
         for plan in [
-            selection.ids(limit: 9, isIndexed: true),
-            selection.count(byQueue: false, isIndexed: true),
+            selection.ids(limit: 9),
+            selection.count(byQueue: false),
         ] {
             let steps = try fixture.read { reader in
                 let explain = try reader.statement("EXPLAIN QUERY PLAN " + plan.sql, plan.values)

@@ -68,7 +68,6 @@ import Testing
         #expect(now?.backlog == backlog && sum.backlog == backlog)
     }
 
-    /// Without merges, the log begins in an old version and is upgraded on the way.
     @Test(arguments: [false, true])
     func sumsEqualTheirQuartersAndNoCountIsNegative(hasMerges: Bool) throws {
         let fixture = try ShardFixture()
@@ -99,13 +98,12 @@ import Testing
             let found = try rows(StatisticsQuery(bounds: bounds, parts: parts), fixture)
                 .filter { $0.key.period < bounds.count - 1 && $0.value != CaseStatistics() }
             #expect(found == expected.filter { $0.value != CaseStatistics() }, "\(parts)")
-            #expect(!found.isEmpty || !hasMerges, "\(parts)")
+            #expect(!found.isEmpty, "\(parts)")
         }
     }
 
     @Test func aChangeReachesSummedRowsButNoExpiredOnes() throws {
         let fixture = try ShardFixture()
-        try fixture.apply(.raiseVersion(.newest))
         let id = try fixture.succeed(People.mail, newCase(tags: ["lamp"])).id
         let resolve = CaseAction.proposeSolution(note: "", message: "Change the fuse.")
         try fixture.succeed(People.anna, resolve, on: id)

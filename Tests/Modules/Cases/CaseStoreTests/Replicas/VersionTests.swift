@@ -1,5 +1,6 @@
 import CaseModel
 import GRDB
+import NextVersion
 import Primitives
 import ReplicaStore
 import TestSupport
@@ -7,51 +8,55 @@ import Testing
 
 @testable import CaseStore
 
-/// Goal: a store switches to a new version's behaviour and database schema exactly at the log entry
-/// that raises the cluster version. A program that does not support the new version stops at that
-/// entry.
+/// Goal: a store changes to a new version's schema exactly at the log entry that raises the cluster
+/// version. A program that does not support the new version stops at that entry.
 @Suite struct VersionTests {
-    private func hasNewIndex(_ store: ShardStore) throws -> Bool {
+    private let directory: TemporaryDirectory
+    private var next = StoreConfiguration()
+    private var log = LogMaker()
+
+    init() throws {
+        directory = try TemporaryDirectory()
+        next.addNextVersion()
+        log.add(command(People.kim, newCase()))
+    }
+
+    private func isMigrated(_ store: ShardStore) throws -> Bool {
         try store.read { reader throws(StoreError) in
             try translating { try reader.db.indexes(on: "cases") }
-                .contains { $0.name == "cases_of_queue" }
+                .contains { $0.name == "cases_of_next_version" }
         }
     }
 
-    /// Resolves an urgent case after supervisors were alerted about it. Returns whether the
-    /// customer's reply triggers a new alert.
-    private func callsAgain(after answer: CaseAction, _ fixture: ShardFixture) throws -> Bool {
-        let id = try fixture.succeed(People.anna, newCase(priority: .urgent, asOwner: true)).id
-        try fixture.succeed(People.system, .callForHelp(.urgent), on: id)
-        try fixture.succeed(People.anna, .proposeSolution(note: "n", message: "m"), on: id)
-        try fixture.succeed(People.kim, answer, on: id)
-        return try fixture.record(id).timers.contains { $0.kind == .urgent }
+    @Test(arguments: [false, true])
+    mutating func theSchemaChangesOnceAtTheEntryThatRaisesTheVersion(byCase: Bool) throws {
+        let store = try directory.open("shard", next)
+        _ = try store.apply(log.entries)
+        #expect(try store.state.version == .first && !isMigrated(store))
+        var creation = command(People.kim, newCase())
+        creation.clusterVersion = .next
+        if byCase { log.add(creation) } else { log.add(.raiseVersion(.next)) }
+        _ = try store.apply(log.entries)
+        #expect(try store.state.version == .next && isMigrated(store))
+        try store.close()
+
+        log.add(.raiseVersion(.next))
+        log.add(.raiseVersion(.first))
+        let replicas = try ["shard", "in-one-batch"].map { try directory.open($0, next) }
+        for replica in replicas { _ = try replica.apply(log.entries) }
+        #expect(replicas.map(\.state.version) == [.next, .next])
+        #expect(try replicas[0].replicaChecksum() == replicas[1].replicaChecksum())
     }
 
-    @Test func rulesAndSchemaChangeWhenTheVersionIsRaised() throws {
-        let fixture = try ShardFixture()
-        let thanks = CaseAction.comment(CaseMessage(text: "Thanks!"))
-        try fixture.reopen()
-        #expect(try callsAgain(after: thanks, fixture) && !hasNewIndex(fixture.store))
-        try fixture.apply(.raiseVersion(2))
-        try fixture.apply(.raiseVersion(1))
-        try fixture.reopen()
-        #expect(try !callsAgain(after: thanks, fixture) && hasNewIndex(fixture.store))
-        #expect(try callsAgain(after: .rejectSolution(reason: ""), fixture))
-    }
-
-    @Test func olderBinaryAppliesEntriesUntilTheVersionIsRaised() throws {
-        let (fixture, directory) = (try ShardFixture(), try TemporaryDirectory())
-        let older = StoreConfiguration(versionKnown: 1)
-        let old = try directory.open("shard", older)
-        _ = try callsAgain(after: .comment(CaseMessage(text: "Thanks!")), fixture)
-        _ = try old.apply(fixture.log.entries)
-        #expect(try old.replicaChecksum() == fixture.store.replicaChecksum())
-        try fixture.apply(.raiseVersion(2))
-        let tooNew = StoreError.newerVersion(found: 2, known: 1)
-        #expect(throws: tooNew) { try old.apply(fixture.log.entries) }
-        #expect(throws: tooNew) {
-            try ShardStore(at: fixture.location, shard: shardUnderTest, configuration: older)
-        }
+    @Test mutating func anOlderProgramAppliesEntriesUntilTheVersionIsRaised() throws {
+        let (old, new) = try (directory.open("old"), directory.open("new", next))
+        for store in [old, new] { _ = try store.apply(log.entries) }
+        #expect(try old.replicaChecksum() == new.replicaChecksum())
+        log.add(.raiseVersion(.next))
+        _ = try new.apply(log.entries)
+        try new.close()
+        let tooNew = StoreError.newerVersion(found: .next, known: .newest)
+        #expect(throws: tooNew) { try old.apply(log.entries) }
+        #expect(throws: tooNew) { try directory.open("new") }
     }
 }

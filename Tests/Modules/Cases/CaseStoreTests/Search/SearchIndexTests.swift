@@ -87,7 +87,6 @@ import Testing
     }
 
     @Test func redactedWordsLeaveTheFileAndTheOthersStay() throws {
-        try fixture.shard.apply(.raiseVersion(.newest))
         let ids = try fixture.create(["sofa"])
         try fixture.shard.succeed(People.anna, .note(secret), on: ids[0])
         try fixture.catchUp()

@@ -11,7 +11,6 @@ import Testing
         let fixture = try ShardFixture()
         var seen: Set<ActionName> = []
         var ids: [CaseID] = []
-        try fixture.apply(.raiseVersion(.newest))
 
         func run(_ actor: Actor, _ action: CaseAction, on id: CaseID? = nil) throws -> CaseID {
             fixture.log.now = fixture.log.now + .seconds(1)
@@ -35,7 +34,7 @@ import Testing
         // Check that every action was run, except those added here. `SplitTests` covers `split`,
         // which does not fit this test because its receipt names a new case. A scheduled reply is
         // audited as a comment: see `ScheduledReplyTests`.
-        let others: Set<ActionName> = [.split, .forward, .sendScheduledReply, .answerWithoutTaking]
+        let others: Set<ActionName> = [.split, .forward, .sendScheduledReply]
         #expect(seen.union(byCoordinator).union(others) == Set(ActionName.allCases))
         for id in ids {
             #expect(try fixture.verifiedVersions(of: id) != nil, "\(id)")
@@ -43,10 +42,7 @@ import Testing
         let total = fixture.store.state.counts.reduce(0, +)
         #expect(total == UInt64(ids.count))
         let items = try fixture.feedItems()
-        #expect(
-            items.count == fixture.log.entries.count - 1,
-            "all but the entry that raised the version"
-        )
+        #expect(items.count == fixture.log.entries.count)
     }
 
     private typealias Run = (Actor, CaseAction, CaseID?) throws -> CaseID

@@ -42,7 +42,7 @@ extension ShardStore {
         let entry = try note(on: id, fixture)
         #expect(fixture.store.busyCase(id, through: entry.index) == nil, "the memory is behind")
         #expect(try fixture.store.applyInMemory(entry) != nil)
-        #expect(fixture.store.busyCase(id, through: entry.index)?.record.version == 2)
+        #expect(fixture.store.busyCase(id, through: entry.index)?.version == 2)
         #expect(try fixture.record(id).version == 1 && fixture.store.appliedIndex < entry.index)
         try fixture.store.commit()
         #expect(try fixture.verifiedVersions(of: id) == 2)

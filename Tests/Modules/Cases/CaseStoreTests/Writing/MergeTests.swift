@@ -13,7 +13,6 @@ import Testing
 
     init() throws {
         fixture = try ShardFixture()
-        try fixture.apply(.raiseVersion(.newest))
     }
 
     private func create(

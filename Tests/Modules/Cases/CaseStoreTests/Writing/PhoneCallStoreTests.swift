@@ -12,7 +12,6 @@ import Testing
 
     init() throws {
         fixture = try ShardFixture()
-        try fixture.apply(.raiseVersion(.newest))
     }
 
     private func ringing(key: String, claim: ContactClaim? = nil) -> ShardCommand {
@@ -35,7 +34,6 @@ import Testing
 
     @Test func ringingCallIsListedAndNotDispatchedUntilItsTimerMakesItMissed() throws {
         var naive = NaiveShard(shard: shardUnderTest)
-        _ = naive.apply(.raiseVersion(.newest), at: fixture.log.now, index: 1)
         func check(after command: ShardCommand, isInCall: Bool) throws {
             let index = UInt64(fixture.log.entries.count + 1)
             let expected = naive.apply(command, at: fixture.log.now, index: index)

@@ -77,7 +77,6 @@ import Testing
     /// A table that the checksum leaves out could differ between replicas unnoticed.
     @Test func theChecksumCoversEveryTable() throws {
         let fixture = try ShardFixture()
-        try fixture.apply(.raiseVersion(.newest))
         let select = "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name"
         let tables = try fixture.read { try $0.sql.all(select) { $0.text(0) } }
         #expect(tables == ShardSchema.tables.map(\.name).sorted())

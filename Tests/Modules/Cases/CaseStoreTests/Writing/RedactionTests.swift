@@ -16,7 +16,6 @@ import Testing
     /// Creates Kim's case from an email with two files.
     init() throws {
         fixture = try ShardFixture()
-        try fixture.apply(.raiseVersion(.newest))
         for (byte, file) in zip(UInt8(1)..., files) {
             try fixture.apply(.putChunk(file: file.sha256, number: 0, bytes: [byte]))
         }

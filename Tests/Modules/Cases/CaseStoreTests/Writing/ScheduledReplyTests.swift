@@ -20,7 +20,6 @@ import Testing
 
     init() throws {
         fixture = try ShardFixture()
-        try fixture.apply(.raiseVersion(.newest))
     }
 
     /// Schedules a reply with a file, a Cc and a Bcc, on a new case unless `id` names one.
@@ -53,7 +52,7 @@ import Testing
     ) throws {
         fixture.log.now = time
         try fixture.apply(
-            .sweepReadMail(
+            .sweep(
                 epoch: firstEpoch,
                 asOf: time,
                 limit: 99,

@@ -37,8 +37,6 @@ import Testing
     }
 
     @Test func splitGivesTheSenderAnIndependentCase() throws {
-        #expect(try split(2, key: "k") == .refused(.needsVersion(2)))
-        try fixture.apply(.raiseVersion(2))
         let result = try split(2, key: "k")
         #expect(try split(2, key: "k") == result)
         #expect(try split(2) == .refused(.alreadyDone(action: .split)))
@@ -84,7 +82,6 @@ import Testing
     }
 
     @Test func changingTheCustomerClearsSenderMarks() throws {
-        try fixture.apply(.raiseVersion(2))
         try fixture.succeed(
             People.anna,
             .markSender(Sender(address: "ben@example.net", kind: .participant)),
@@ -101,7 +98,6 @@ import Testing
 
     @Test(arguments: [1, 3, 4, UInt64.max])
     func onlyLaterInboundMessagesCanBeSplitOff(entry: UInt64) throws {
-        try fixture.apply(.raiseVersion(2))
         #expect(
             try split(entry)
                 == .refused(.invalid(field: "entry", reason: "is no later message from outside"))

@@ -28,12 +28,25 @@ import Testing
         try fixture.apply(.sweep(epoch: epoch, asOf: asOf ?? fixture.log.now, limit: limit))
     }
 
+    @Test func aResolvedUrgentCaseAlertsAgainAfterARejectionButNotAfterAThankYou() throws {
+        func alertsAgain(after answer: CaseAction) throws -> Bool {
+            let id = try fixture.succeed(People.anna, newCase(priority: .urgent, asOwner: true)).id
+            try fixture.succeed(People.system, .callForHelp(.urgent), on: id)
+            try fixture.succeed(People.anna, .proposeSolution(note: "n", message: "m"), on: id)
+            try fixture.succeed(People.kim, answer, on: id)
+            return try fixture.record(id).timers.contains { $0.kind == .urgent }
+        }
+        #expect(try !alertsAgain(after: .comment(CaseMessage(text: "Thanks!"))))
+        #expect(try alertsAgain(after: .rejectSolution(reason: "")))
+    }
+
     @Test func onlyAutoCloseWaitsForMailboxes() throws {
         let solved = try resolve()
         let parked = try fixture.succeed(People.anna, newCase(asOwner: true)).id
         try fixture.succeed(People.anna, .park(reason: "r", until: noon + .days(8)), on: parked)
         fixture.log.now = noon + .days(9)
-        try fixture.apply(.sweepBeforeMail(epoch: firstEpoch, asOf: fixture.log.now, limit: 1))
+        let reads = [MailboxRead(queue: People.queue.id, at: .zero)]
+        try fixture.apply(.sweep(epoch: firstEpoch, asOf: fixture.log.now, limit: 1, reads: reads))
         #expect(try [solved, parked].map { try fixture.record($0).status } == [.resolved, .open])
         _ = try sweep(asOf: fixture.log.now)
         #expect(try fixture.record(solved).status == .closed)
@@ -48,15 +61,7 @@ import Testing
         ) throws -> CaseStatus {
             fixture.log.now = time
             let reads = [MailboxRead(queue: queue.id, at: readAt)]
-            try fixture.apply(
-                .sweepReadMail(
-                    epoch: firstEpoch,
-                    asOf: time,
-                    limit: 9,
-                    heldThrough: .zero,
-                    reads: reads
-                )
-            )
+            try fixture.apply(.sweep(epoch: firstEpoch, asOf: time, limit: 9, reads: reads))
             return try fixture.record(id).status
         }
         var (id, due) = (try resolve(), noon + window)
@@ -77,7 +82,7 @@ import Testing
         let later = try resolve()
         fixture.log.now = noon + .days(10)
         let result = try fixture.apply(
-            .sweepAfterRestore(
+            .sweep(
                 epoch: firstEpoch,
                 asOf: fixture.log.now,
                 limit: 9,

@@ -130,7 +130,7 @@ import Testing
             ("Cases/Look", GetRequest.with { $0.caseIDText = id }, true),
             ("Directory/ListReplies", ListDirectoryRequest(), true),
             ("Directory/Board", BoardRequest(), true), ("Directory/PutReply", reply, false),
-            ("Cases/Figures", FiguresRequest(), false), ("Cases/Report", ReportRequest(), false),
+            ("Cases/Report", ReportRequest(), false),
         ]
         for (method, request, isForAgents) in calls {
             for (token, isAllowed) in [(requester, false), (agent, isForAgents)] {

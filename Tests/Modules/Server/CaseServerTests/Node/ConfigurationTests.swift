@@ -21,7 +21,7 @@ import Testing
         "operations-listen-host": "10.0.0.2", "operations-listen-port": "off",
         "console-listen-host": "10.0.0.3", "console-listen-port": "7580",
         "plaintext": "true", "certificate": "c.pem", "key": "k.pem", "client-roots": "r.pem",
-        "cluster-version-max": "4", "shards": "1024", "log-segment-bytes": "131072",
+        "shards": "1024", "log-segment-bytes": "131072",
         "checkpoint-entries": "16",
         "checkpoint-milliseconds": "100", "retained-log-bytes": "65536", "in-flight-per-shard": "1",
         "store-threads": "64",

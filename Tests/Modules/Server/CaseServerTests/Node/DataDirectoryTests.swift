@@ -60,9 +60,9 @@ import Testing
     }
 
     @Test(arguments: [
-        ("casecluster data directory\nformat 1\nnode 1\ncluster 07\n", "otherFormat"),
-        ("casecluster data directory\nformat 5\nnode 1\ncluster 07\n", "otherFormat"),
-        ("casecluster data directory\nformat 4\nnode 0\ncluster 07\n", "damaged"),
+        ("casecluster data directory\nformat 4\nnode 1\ncluster 07\n", "otherFormat"),
+        ("casecluster data directory\nformat 7\nnode 1\ncluster 07\n", "otherFormat"),
+        ("casecluster data directory\nformat 6\nnode 0\ncluster 07\n", "damaged"),
         ("casecluster data directory\nnode 1\n", "damaged"),
         ("casecluster data directory\nformat 4 2\n", "damaged"),
         ("a diary\n", "foreign"),
@@ -82,6 +82,7 @@ import Testing
         #expect(error?.description.contains(temporary.path) == true)
         let kept = try String(contentsOfFile: temporary.path + "/identity", encoding: .utf8)
         #expect(kept == text, "the file is left as it was")
+        #expect(try FileManager.default.contentsOfDirectory(atPath: temporary.path) == ["identity"])
     }
 
     @Test func fileWritesAreAtomic() throws {

@@ -58,8 +58,7 @@ final class AssistantJob: ShardListener {
     }
 
     private func mayWork(in shard: GroupRoute<ShardMachine>) -> Bool {
-        shard.isLeader && context.clusterVersion >= 5 && !context.isReadOnly
-            && !context.system.machine.state.isOnHold
+        shard.isLeader && !context.isReadOnly && !context.system.machine.state.isOnHold
     }
 
     private func serve(_ number: Int) async {

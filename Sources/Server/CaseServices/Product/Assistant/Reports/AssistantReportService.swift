@@ -13,6 +13,7 @@ import RPCServer
 struct AssistantReportService: Sendable {
     static let name = "casecluster.v1.AssistantReports"
     static let daysDefault: UInt32 = 30
+    private static let daysMax: UInt32 = 366
     /// The number of cases on a page.
     static let pageSize = 50
     /// The number of newest cases whose questions are read. Each is matched with the articles and
@@ -132,11 +133,10 @@ struct AssistantReportService: Sendable {
 
     /// Returns the first day of a period, once this node has all changes of the directory.
     private func firstDay(of days: UInt32) async throws -> Int64 {
-        guard days <= StatisticsService.daysMax else {
-            throw WireError.invalid("days", "must be at most \(StatisticsService.daysMax)")
+        guard days <= Self.daysMax else {
+            throw WireError.invalid("days", "must be at most \(Self.daysMax)")
         }
         try await context.catchUpDirectory()
-        guard context.clusterVersion >= 5 else { throw WireError(CaseRefusal.needsVersion(5)) }
         let today = AssistanceMark.day(at: context.clock.now())
         return today - Int64(days == 0 ? Self.daysDefault : days) + 1
     }
