@@ -13,25 +13,24 @@ package struct ChannelRoutes: Sendable {
     static let sources = Assets.sources(embeddedFiles, of: "CaseChannels")
 
     let client: CaseClient
-    /// The connections for visitors' streams.
-    let watches: WatchConnections
+    /// The client for open chats' streams, which a flood of requests must not hold up.
+    let streams: CaseClient
     let calls: CallRelay
     /// True if the port speaks TLS.
     let isSecure: Bool
     let now: @Sendable () -> Date
     let logger: Logger
 
-    /// Opens connections of its own beside those of `desk`, so that strangers can't use up the
-    /// streams that carry the staff's calls. `now` is the node's clock.
+    /// Makes clients of its own, so that strangers can't use up the staff's share of calls. `now` is
+    /// the node's clock.
     package init(
-        beside desk: CaseClient,
+        makeClient: () -> CaseClient,
         isSecure: Bool,
         now: @escaping @Sendable () -> Date,
         logger: Logger
-    ) throws {
-        client = try CaseClient(beside: desk)
-        watches = WatchConnections(client)
-        calls = try CallRelay(beside: desk, logger: logger)
+    ) {
+        (client, streams) = (makeClient(), makeClient())
+        calls = CallRelay(client: makeClient(), logger: logger)
         self.isSecure = isSecure
         self.now = now
         self.logger = logger
@@ -47,7 +46,7 @@ package struct ChannelRoutes: Sendable {
 
     package func shutdown() async {
         await calls.shutdown()
-        await watches.shutdown()
+        await streams.shutdown()
         await client.shutdown()
     }
 

@@ -6,7 +6,7 @@ extension CaseCallOptions {
     /// visitors by that browser's address.
     static func forVisitor(token: String? = nil) -> CaseCallOptions {
         var options = CaseCallOptions(token: token)
-        options.relayedFor = HTTP1Connection.current?.senderAddress?.description
+        options.sender = HTTP1Connection.current?.senderAddress
         return options
     }
 }

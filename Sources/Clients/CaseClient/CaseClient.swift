@@ -30,7 +30,11 @@ public final class CaseClient: Sendable {
     /// Validates the configuration and reads its files. Does not connect yet.
     /// - Throws: an error of kind `misconfigured` that describes the problem.
     public convenience init(_ configuration: CaseClientConfiguration) throws(CaseClientError) {
-        try self.init(configuration, tls: try Nodes.tls(configuration.security))
+        guard configuration.deadline > .zero, configuration.attemptDeadline > .zero else {
+            throw .misconfigured("a deadline must be greater than zero", field: "deadline")
+        }
+        _ = try Self.metadata(configuration.token)
+        self.init(configuration, try Nodes(configuration))
     }
 
     /// Creates a client with the default configuration for the nodes at `addresses`, each written
@@ -45,22 +49,25 @@ public final class CaseClient: Sendable {
         try self.init(.init(endpoints: endpoints, security: security, token: token))
     }
 
-    /// Creates a client that has its own connections but shares the TLS context of `other`, so both
-    /// get renewed certificates.
-    package convenience init(beside other: CaseClient) throws(CaseClientError) {
-        try self.init(other.configuration, tls: other.certificates)
+    /// Creates a client of the node in this process, which forwards calls to their leaders.
+    package convenience init(
+        local channel: any RPCChannel,
+        token: String? = nil,
+        deadline: Duration? = nil
+    ) {
+        var configuration = CaseClientConfiguration(
+            endpoints: [],
+            token: token,
+            followsLeaders: false
+        )
+        if let deadline {
+            (configuration.deadline, configuration.attemptDeadline) = (deadline, deadline)
+        }
+        self.init(configuration, Nodes(local: channel))
     }
 
-    private init(
-        _ configuration: CaseClientConfiguration,
-        tls: TLSContext?
-    ) throws(CaseClientError) {
-        guard configuration.deadline > .zero, configuration.attemptDeadline > .zero else {
-            throw .misconfigured("a deadline must be greater than zero", field: "deadline")
-        }
-        _ = try Self.metadata(configuration.token)
-        self.configuration = configuration
-        nodes = try Nodes(configuration, tls: tls)
+    private init(_ configuration: CaseClientConfiguration, _ nodes: Nodes) {
+        (self.configuration, self.nodes) = (configuration, nodes)
         executor = EventLoopTaskExecutor(nodes.eventLoop)
         random = Mutex(configuration.random)
     }
@@ -75,9 +82,6 @@ public final class CaseClient: Sendable {
 
     /// Closes all connections. Calls in flight fail.
     public func shutdown() async { await nodes.shutdown() }
-
-    /// The TLS context of the client's connections. Nil for plaintext.
-    package var certificates: TLSContext? { nodes.tls }
 
     /// A fresh idempotency key: 128 random bits in 32 hexadecimal digits.
     public func makeKey() -> String {
@@ -149,9 +153,8 @@ public struct CaseCallOptions: Sendable, Hashable {
     /// Overrides the configuration's token, so that a program can act for many users over one
     /// connection.
     public var token: String?
-    /// The address of the browser for which a node's web server makes the call. See
-    /// `RelayedAddress`.
-    package var relayedFor: String?
+    /// The address of the browser for which a node's web server makes the call.
+    package var sender: HostAddress?
     /// True if the call is slow even on a healthy node. Timing out an attempt early and retrying
     /// would only repeat the work.
     var isSlow = false

@@ -20,9 +20,11 @@ package final class DeskServer: Service {
         package var tls: (certificate: String, key: String)?
         /// The table that tracks and limits browser connections.
         package var connections: ConnectionTable
-        /// The cluster client's configuration. Its token is unused, because each call carries the
-        /// signed-in user's token.
-        package var cluster: CaseClientConfiguration
+        /// The node's host name, for links if `host` is a wildcard address.
+        package var nodeHost: String
+        /// Returns a client of the node with a share of calls of its own. It needs no token, because
+        /// each call carries its user's.
+        package var makeClient: @Sendable () -> CaseClient
         /// The HTTP API, which shares the port.
         package var api: HTTPAPI
         /// The clock that case deadlines are compared with.
@@ -35,16 +37,18 @@ package final class DeskServer: Service {
             port: Int,
             tls: (certificate: String, key: String)?,
             connections: ConnectionTable,
-            cluster: CaseClientConfiguration,
+            nodeHost: String,
+            makeClient: @escaping @Sendable () -> CaseClient,
             api: HTTPAPI,
-            now: @escaping @Sendable () -> Date = { Date() },
-            trustedProxies: @escaping @Sendable () -> [AddressRange] = { [] }
+            now: @escaping @Sendable () -> Date,
+            trustedProxies: @escaping @Sendable () -> [AddressRange]
         ) {
             self.host = host
             self.port = port
             self.tls = tls
             self.connections = connections
-            self.cluster = cluster
+            self.nodeHost = nodeHost
+            self.makeClient = makeClient
             self.api = api
             self.now = now
             self.trustedProxies = trustedProxies
@@ -58,34 +62,16 @@ package final class DeskServer: Service {
 
     /// The desk's base URL, for example `http://127.0.0.1:7480`.
     package let address: String
-    /// The TLS contexts for browser connections and cluster calls. The certificate watcher reloads
-    /// them after a renewal.
-    package let certificates: [TLSContext]
+    /// The TLS context, which the certificate watcher reloads after a renewal.
+    package let tls: TLSContext?
+    package let server: HTTP1Server
     private let client: CaseClient
-    private let live: LiveUpdates
     private let channels: ChannelRoutes
-    private let server: HTTP1Server
 
     /// Starts listening.
     /// - Throws: an error if the address cannot be bound or the TLS files cannot be used.
-    package static func start(
-        _ configuration: Configuration,
-        logger: Logger
-    ) async throws -> DeskServer {
-        let client = try CaseClient(configuration.cluster)
-        do {
-            return try await DeskServer(configuration, client, logger)
-        } catch {
-            await client.shutdown()
-            throw error
-        }
-    }
-
-    private init(
-        _ configuration: Configuration,
-        _ client: CaseClient,
-        _ logger: Logger
-    ) async throws {
+    package init(_ configuration: Configuration, logger: Logger) async throws {
+        let client = configuration.makeClient()
         let tls = try configuration.tls.map { files in
             var settings = TLSConfiguration.server(
                 certificate: .file(files.certificate),
@@ -97,18 +83,17 @@ package final class DeskServer: Service {
         // A wildcard address such as 0.0.0.0 cannot be used in links, so use the node's host name
         // instead.
         let isEverywhere = ["0.0.0.0", "::"].contains(configuration.host)
-        let name = isEverywhere ? configuration.cluster.endpoints[0].host : configuration.host
+        let name = isEverywhere ? configuration.nodeHost : configuration.host
         let host = name.contains(":") ? "[\(name)]" : name
-        let live = LiveUpdates(client: client)
-        channels = try ChannelRoutes(
-            beside: client,
+        channels = ChannelRoutes(
+            makeClient: configuration.makeClient,
             isSecure: tls != nil,
             now: configuration.now,
             logger: logger
         )
         let routes = DeskRoutes(
             client: client,
-            live: live,
+            live: LiveUpdates(client: client),
             callLog: channels.callLog,
             host: host,
             isSecure: tls != nil,
@@ -128,10 +113,9 @@ package final class DeskServer: Service {
             router: routes.router(beside: channels, configuration.api),
             logger: logger
         )
-        certificates = [tls, client.certificates].compactMap { $0 }
+        self.tls = tls
         address = "\(tls == nil ? "http" : "https")://\(host):\(server.port)"
         self.client = client
-        self.live = live
         self.server = server
     }
 
@@ -141,7 +125,6 @@ package final class DeskServer: Service {
         // Stopping closes the browsers' connections. They reconnect to another node, or to this
         // node after its restart.
         await server.stop()
-        await live.shutdown()
         await channels.shutdown()
         await client.shutdown()
     }

@@ -100,17 +100,21 @@ package struct HTTP1Connection: Sendable {
         _ connections: ConnectionTable,
         _ memory: Budgets,
         _ turns: AnonymousThrottle,
+        peer: SocketAddress?,
         headers: HTTPFields,
         trustedProxies: @escaping @Sendable () -> [AddressRange]
     ) {
         self.channel = channel
         self.turns = turns
-        peer = channel.remoteAddress
+        self.peer = peer
         self.headers = headers
         self.trustedProxies = trustedProxies
         self.connections = connections
         self.memory = memory
     }
+
+    /// Closes the connection. A request without one has the listener's channel, which stays open.
+    private func hangUp() { if channel.parent != nil { channel.close(promise: nil) } }
 
     /// Authenticates the current request, and records the kind of caller on the connection. The
     /// connection can't be evicted during the check.
@@ -188,7 +192,7 @@ package struct HTTP1Connection: Sendable {
         // Charging before the read makes a refusal cost nothing.
         if request.headers[.contentLength] != nil { try current.charge(bytes) }
         let (channel, budget) = (current.channel, current.memory.of(sender.caller))
-        let ticket = budget.begin(for: sender.name, now: .now()) { channel.close(promise: nil) }
+        let ticket = budget.begin(for: sender.name, now: .now()) { current.hangUp() }
         defer { budget.end(ticket) }
         budget.watch(ticket, on: channel.eventLoop)
         let body = try await current.collect(request, upTo: bytes, keeping: keptMax) { count in
@@ -218,9 +222,7 @@ package struct HTTP1Connection: Sendable {
         }
         try charge(bytes)
         let budget = memory.of(sender.caller)
-        let ticket = budget.begin(for: sender.name, now: .now()) { [channel] in
-            channel.close(promise: nil)
-        }
+        let ticket = budget.begin(for: sender.name, now: .now()) { hangUp() }
         // This also frees the ticket of a body that is never written.
         budget.watch(ticket, on: eventLoop)
         func reserve(_ bytes: Int) throws {

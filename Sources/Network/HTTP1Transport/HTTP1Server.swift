@@ -63,9 +63,16 @@ package final class HTTP1Server: Sendable {
     package let port: Int
     private let channel: any Channel
     private let connections: ConnectionTable
+    private let handler: Handler
 
-    private init(_ channel: any Channel, _ configuration: Configuration) {
-        self.channel = channel
+    private typealias Handler = @Sendable (Request, any Channel, SocketAddress?) async -> Response
+
+    private init(
+        _ channel: any Channel,
+        _ configuration: Configuration,
+        _ handler: @escaping Handler
+    ) {
+        (self.channel, self.handler) = (channel, handler)
         connections = configuration.connections
         port = channel.localAddress?.port ?? configuration.port
     }
@@ -82,8 +89,9 @@ package final class HTTP1Server: Sendable {
         // errors do not mean that the node has a problem.
         quiet.logLevel = .critical
         let (tls, turns) = (configuration.tls, AnonymousThrottle())
+        let handler = handler(router, configuration, turns, quiet)
         let http = HTTP1Channel(
-            responder: responder(router, configuration, turns, quiet),
+            responder: responder(handler, configuration.connections),
             configuration: HTTP1Channel.Configuration(
                 httpDecoderConfiguration: .init(
                     maxHeaderFieldSize: headBytesMax,
@@ -108,36 +116,35 @@ package final class HTTP1Server: Sendable {
             if let tls { try pipeline.addHandler(TLSHandler(context: tls)) }
             try pipeline.addHandler(FirstBytes(http, turns, configuration, quiet))
         }
-        return HTTP1Server(channel, configuration)
+        return HTTP1Server(channel, configuration, handler)
     }
 
-    private static func responder(
+    /// Handles a request that has no connection, as if `peer` had sent it. A response that lasts
+    /// until the browser hangs up can't be written this way.
+    package func respond(to request: Request, from peer: SocketAddress) async -> Response {
+        await handler(request, channel, peer)
+    }
+
+    private static func handler(
         _ router: Router<BasicRequestContext>,
         _ configuration: Configuration,
         _ turns: AnonymousThrottle,
         _ logger: Logger
-    ) -> HTTP1Channel.Responder {
-        let pages = router.buildResponder()
-        let (connections, memory) = (configuration.connections, HTTP1Connection.Budgets())
-        return { (request: Request, writer: consuming ResponseWriter, channel: any Channel) in
+    ) -> Handler {
+        let (pages, memory) = (router.buildResponder(), HTTP1Connection.Budgets())
+        return { request, channel, peer in
             let source = ApplicationRequestContextSource(channel: channel, logger: logger)
             let connection = HTTP1Connection(
                 channel,
-                connections,
+                configuration.connections,
                 memory,
                 turns,
+                peer: peer,
                 headers: request.headers,
                 trustedProxies: configuration.trustedProxies
             )
-            connections.touch(channel)
-            defer { connections.setBusy(channel, false) }
-            // curl waits a second for this before it sends a large body.
-            if request.headers[.expect]?.lowercased() == "100-continue" {
-                try await writer.writeInformationalHead(.init(status: .continue))
-            }
-            var response: Response
             do {
-                response = try await HTTP1Connection.$current.withValue(connection) {
+                return try await HTTP1Connection.$current.withValue(connection) {
                     let context = BasicRequestContext(source: source)
                     guard let light = configuration.lightPaths,
                         request.head.path?.utf8.starts(with: light.utf8) != true
@@ -148,8 +155,24 @@ package final class HTTP1Server: Sendable {
                     }
                 }
             } catch {
-                response = Response(status: .internalServerError)
+                return Response(status: .internalServerError)
             }
+        }
+    }
+
+    private static func responder(
+        _ handler: @escaping Handler,
+        _ connections: ConnectionTable
+    ) -> HTTP1Channel.Responder {
+        { (request: Request, writer: consuming ResponseWriter, channel: any Channel) in
+            let peer = channel.remoteAddress
+            connections.touch(channel)
+            defer { connections.setBusy(channel, false) }
+            // curl waits a second for this before it sends a large body.
+            if request.headers[.expect]?.lowercased() == "100-continue" {
+                try await writer.writeInformationalHead(.init(status: .continue))
+            }
+            var response = await handler(request, channel, peer)
             response.headers[.date] = date()
             let isLast = Self.isLast(request, of: connections.caller(channel))
             if isLast { response.headers[.connection] = "close" }

@@ -8,12 +8,13 @@ package final class UnaryCall: Sendable {
     /// The receiver of the outcome.
     enum Target: Sendable {
         case stream(ServerStreamTarget)
-        case local(LocalCall.Outcome)
+        case local(@Sendable (Result<RPCReply, RPCStatus>) -> Void)
 
         func complete(_ result: Result<[UInt8], RPCStatus>, _ metadata: RPCMetadata) {
             switch self {
             case .stream(let stream): stream.complete(result, metadata)
-            case .local(let outcome): outcome.set(result)
+            case .local(let reply):
+                reply(result.map { RPCReply(message: $0, metadata: [:], trailers: metadata) })
             }
         }
     }

@@ -113,7 +113,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
 
     /// Starts the server for the agents' web UI. If that fails, logs the reason and returns nil,
     /// and the node runs without the web UI.
-    private static func console(
+    static func console(
         _ configuration: NodeConfiguration,
         _ node: Node,
         _ logger: Logger
@@ -122,27 +122,21 @@ struct CaseNodeCommand: AsyncParsableCommand {
         let host = configuration.consoleListenHost
         let isOpen = !(["::1", "localhost"].contains(host) || host.hasPrefix("127."))
         do {
-            let certificate = node.certificate
-            let console = try await DeskServer.start(
+            let console = try await DeskServer(
                 DeskServer.Configuration(
                     host: host,
                     port: port,
-                    tls: isOpen ? certificate.map { ($0.path, $0.key) } : nil,
+                    tls: isOpen ? node.certificate.map { ($0.path, $0.key) } : nil,
                     connections: node.deskConnections,
-                    cluster: CaseClientConfiguration(
-                        endpoints: [try CaseEndpoint(node.clientAddress)],
-                        security: certificate.map { .tls(roots: $0.path) } ?? .plaintext,
-                        // Do not connect to leaders directly, because the web UI trusts only its
-                        // own node's certificate. That node forwards calls to the leader.
-                        followsLeaders: false
-                    ),
+                    nodeHost: try CaseEndpoint(node.clientAddress).host,
+                    makeClient: { CaseClient(local: node.localCalls.channel()) },
                     api: HTTPAPI(node.localCalls),
                     now: { Date(timeIntervalSince1970: Double(node.time.rawValue) / 1_000) },
                     trustedProxies: { node.trustedProxies }
                 ),
                 logger: logger
             )
-            node.watchCertificates(console.certificates)
+            node.watchCertificate(of: console.tls)
             return console
         } catch {
             logger.error(

@@ -56,7 +56,7 @@ package final class Node: Service, Sendable {
     /// timer. `casenode` lets them end with the process.
     package var eventLoops: any EventLoopGroup { parts.group }
 
-    /// The clients' calls, for the HTTP API.
+    /// The clients' calls, for the desk, the channels and the HTTP API.
     package let localCalls: LocalCalls
 
     private let parts: NodeAssembly
@@ -81,6 +81,7 @@ package final class Node: Service, Sendable {
     /// - Parameters:
     ///   - configuration: the node's options.
     ///   - logFiles: the file system for the replication log. Tests can replace it.
+    ///   - clock: the machine's clock. Tests can replace it.
     ///   - logger: the node's logger. It receives only ids, never case content.
     /// - Returns: the listening node.
     /// - Throws: typed errors that say what to do. A directory that has unrelated files or a newer
@@ -88,6 +89,7 @@ package final class Node: Service, Sendable {
     package static func start(
         _ configuration: NodeConfiguration,
         logFiles: any LogFileSystem = POSIXFileSystem(),
+        clock: any MachineClock = OwnMachineClock(),
         logger: Logger
     ) async throws -> Node {
         var configuration = configuration
@@ -103,7 +105,13 @@ package final class Node: Service, Sendable {
         do {
             let (directory, configuration) =
                 try await admission?.open(operations.health) ?? openDirectory(configuration)
-            let assembly = try NodeAssembly(configuration, directory, fileSystem: logFiles, logger)
+            let assembly = try NodeAssembly(
+                configuration,
+                directory,
+                fileSystem: logFiles,
+                clock: clock,
+                logger
+            )
             do {
                 return try await Node(assembly, operations, admission)
             } catch {
@@ -310,11 +318,9 @@ package final class Node: Service, Sendable {
     /// The secret of the setup link. Nil once the cluster has an account.
     package var setupSecret: String? { context.setupSecret }
 
-    /// Watches the certificates of TLS contexts created outside the node, such as the web UI's.
-    /// Reloads them when they are renewed, and warns before they expire.
-    package func watchCertificates(_ contexts: [TLSContext]) {
-        for context in contexts { parts.certificates.add(context) }
-    }
+    /// Watches the certificate of a TLS context created outside the node, such as the desk's.
+    /// Reloads it when it is renewed, and warns before it expires.
+    package func watchCertificate(of context: TLSContext?) { parts.certificates.add(context) }
 
     /// Serves until a graceful shutdown is requested, then stops cleanly.
     package func run() async throws {

@@ -43,9 +43,9 @@ final class CallRelay: Sendable {
     private let logger: Logger
     private let state = Mutex(State())
 
-    /// Opens connections of its own, so that no flood of visitors delays a call.
-    init(beside other: CaseClient, logger: Logger) throws {
-        client = try CaseClient(beside: other)
+    /// `client` is the relay's own, so that no flood of visitors delays a call.
+    init(client: CaseClient, logger: Logger) {
+        self.client = client
         self.logger = logger
     }
 

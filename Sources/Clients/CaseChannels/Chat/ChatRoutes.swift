@@ -12,11 +12,11 @@ struct ChatVisitor: Sendable {
     let token: String
     let caseID: CaseID
     /// Kept here, because a response's body is written after the request's handler has returned.
-    let network = HTTP1Connection.current?.senderAddress?.description
+    let network = HTTP1Connection.current?.senderAddress
 
     func options(key: String? = nil) -> CaseCallOptions {
         var options = CaseCallOptions(idempotencyKey: key, token: token)
-        options.relayedFor = network
+        options.sender = network
         return options
     }
 }
@@ -172,9 +172,7 @@ extension ChannelRoutes {
         var headers: HTTPFields = [.contentType: "text/event-stream"]
         // Without this, nginx holds the lines back until its buffer is full.
         if let name = HTTPField.Name("X-Accel-Buffering") { headers[name] = "no" }
-        let body = ResponseBody { [watches] writer in
-            let client = try watches.take()
-            defer { watches.giveBack(client) }
+        let body = ResponseBody { [client = streams] writer in
             var stream = ChatStream(
                 client: client,
                 visitor: visitor,

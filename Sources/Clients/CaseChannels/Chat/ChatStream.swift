@@ -17,7 +17,7 @@ struct ChatStream {
     mutating func follow(_ writer: inout any ResponseBodyWriter) async throws {
         let request = WatchRequest.with { ($0.caseID, $0.hints) = (visitor.caseID, true) }
         var watch = try client.cases.watch(request, includesHeartbeats: true, token: visitor.token)
-        watch.relayedFor = visitor.network
+        watch.sender = visitor.network
         var status: CaseStatus?
         var isWithAI = false
         // The watch begins with a heartbeat. Reading only after it leaves no gap before the watch.

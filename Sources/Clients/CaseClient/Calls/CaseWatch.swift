@@ -1,5 +1,6 @@
 import CaseAPI
 import NIOCore
+import Primitives
 import RPC
 
 /// A live sequence of case changes that has no gaps, even if connections or nodes fail.
@@ -19,8 +20,8 @@ public struct CaseWatch: AsyncSequence, Sendable {
     let includesHeartbeats: Bool
     /// The access token to watch with. Nil uses the configuration's token.
     let token: String?
-    /// The visitor's network address, as in `CaseCallOptions.relayedFor`.
-    package var relayedFor: String?
+    /// The visitor's network address, as in `CaseCallOptions.sender`.
+    package var sender: HostAddress?
 
     /// The maximum lifetime of a stream, after which it is reopened from the last token. This
     /// bounds the time needed to detect a silently dead connection.
@@ -40,7 +41,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
         private let includesHeartbeats: Bool
         private let streamLife: Duration
         private let token: String?
-        private let relayed: RPCMetadata?
+        private let sender: HostAddress?
         private var request: WatchRequest
         private var feed: Feed?
         private var failures = 0
@@ -53,7 +54,7 @@ public struct CaseWatch: AsyncSequence, Sendable {
             includesHeartbeats = watch.includesHeartbeats
             streamLife = watch.streamLife
             token = watch.token
-            relayed = watch.relayedFor.map(RelayedAddress.metadata)
+            sender = watch.sender
         }
 
         /// The resume token of the last event or heartbeat. Empty before the first one.
@@ -90,7 +91,8 @@ public struct CaseWatch: AsyncSequence, Sendable {
                 client,
                 client.nodes.preferred(),
                 request,
-                metadata: relayed.map { identity.merging($0) } ?? identity,
+                metadata: identity,
+                sender: sender,
                 life: streamLife
             )
             feed = opened
@@ -137,10 +139,9 @@ public struct CaseWatch: AsyncSequence, Sendable {
     }
 }
 
-/// One stream of events. It is a class so that `deinit` cancels the call when the iteration ends.
+/// One stream of events. Releasing it cancels the call.
 private final class Feed {
     let node: Nodes.Node
-    private let stream: RPCClientStream
     private var messages: RPCMessages.AsyncIterator
     private let endOfLife: NIODeadline
 
@@ -151,18 +152,20 @@ private final class Feed {
         _ node: Nodes.Node,
         _ request: WatchRequest,
         metadata: RPCMetadata,
+        sender: HostAddress?,
         life: Duration
     ) {
         let bytes = request.encodedBytes
         self.node = node
         endOfLife = .now() + TimeAmount(life)
-        stream = node.rpc.serverStream(
+        let call = RPCRequest(
             CasesMethods.watch.path,
             bytes,
             metadata: metadata,
-            deadline: endOfLife
+            deadline: endOfLife,
+            sender: sender
         )
-        messages = stream.messages.makeAsyncIterator()
+        messages = node.rpc.serverStream(call).makeAsyncIterator()
     }
 
     func next(
@@ -177,8 +180,6 @@ private final class Feed {
         guard let bytes else { return nil }
         return try CaseClient.decode(bytes)
     }
-
-    deinit { stream.cancel() }
 }
 
 extension CaseClient.Cases {

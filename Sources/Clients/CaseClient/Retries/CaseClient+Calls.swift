@@ -10,6 +10,7 @@ struct EncodedRequest {
     /// The shard of the one case that the request is about, if there is one.
     let shard: ShardID?
     let isRead: Bool
+    var sender: HostAddress?
 
     init<In, Out>(_ method: ProtocolMethod<In, Out>, _ request: In, isRead: Bool) {
         (path, bytes, self.isRead) = (method.path, request.encodedBytes, isRead)
@@ -76,10 +77,9 @@ extension CaseClient {
         _ options: CaseCallOptions,
         staleness: RPCMetadata? = nil
     ) async throws(CaseClientError) -> RPCReply {
-        var identity = try identity(options.token ?? configuration.token)
-        if let address = options.relayedFor {
-            identity = CallIdentity(plain: identity.plain.merging(RelayedAddress.metadata(address)))
-        }
+        var request = request
+        request.sender = options.sender
+        let identity = try identity(options.token ?? configuration.token)
         let metadata = staleness.map { identity.plain.merging($0) } ?? identity.plain
         // Stale reads may go to any node.
         let mayFollow = configuration.followsLeaders && staleness == nil
@@ -142,10 +142,13 @@ extension CaseClient {
         let answer: RPCReply
         do {
             answer = try await node.rpc.unary(
-                request.path,
-                request.bytes,
-                metadata: metadata,
-                deadline: ends
+                RPCRequest(
+                    request.path,
+                    request.bytes,
+                    metadata: metadata,
+                    deadline: ends,
+                    sender: request.sender
+                )
             )
         } catch {
             throw state.note(CaseClientError(error), isNeverSent: error.isNeverSent)

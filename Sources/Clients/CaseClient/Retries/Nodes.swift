@@ -16,7 +16,7 @@ final class Nodes: Sendable {
     struct Node: Sendable {
         let index: Int?
         let endpoint: CaseEndpoint
-        let rpc: RPCClient
+        let rpc: any RPCChannel
     }
 
     /// The maximum number of connections to leaders outside the configured endpoints. It exceeds
@@ -27,10 +27,13 @@ final class Nodes: Sendable {
     /// request's other fields.
     static let messageBytesMax = SubmitRequest.Contact.bytesMax + 64 * 1_024
 
+    /// The time that open calls get at a shutdown.
+    private static let shutdownTime = TimeAmount.seconds(5)
+
     private struct State {
         var preferred = 0
         var leaders = ShardLeaders()
-        var hinted: [CaseEndpoint: RPCClient] = [:]
+        var hinted: [CaseEndpoint: any RPCChannel] = [:]
         var isShutDown = false
     }
 
@@ -38,15 +41,19 @@ final class Nodes: Sendable {
     /// thread switches.
     let eventLoop: any EventLoop = MultiThreadedEventLoopGroup.singleton.next()
     private let endpoints: [CaseEndpoint]
-    private let configured: [RPCClient]
+    private let configured: [any RPCChannel]
     private let security: CaseClientSecurity
-    let tls: TLSContext?
+    private let tls: TLSContext?
     private let state = Mutex(State())
 
-    init(
-        _ configuration: CaseClientConfiguration,
-        tls: TLSContext?
-    ) throws(CaseClientError) {
+    /// The node in this process. Its endpoint is only a name, and is never dialled.
+    init(local channel: any RPCChannel) {
+        (endpoints, configured) = ([CaseEndpoint(host: "localhost")], [channel])
+        (security, tls) = (.plaintext, nil)
+    }
+
+    init(_ configuration: CaseClientConfiguration) throws(CaseClientError) {
+        let tls = try Self.tls(configuration.security)
         let count = configuration.endpoints.count
         guard (1...CaseClientConfiguration.endpointsMax).contains(count) else {
             throw .misconfigured(
@@ -129,7 +136,7 @@ final class Nodes: Sendable {
             defer { state.hinted = [:] }
             return Array(state.hinted.values)
         }
-        for rpc in configured + hinted { await rpc.shutdown() }
+        for rpc in configured + hinted { await rpc.shutdown(within: Self.shutdownTime) }
     }
 
     /// Returns whether the client may connect to `endpoint`. With `.plaintext`, only loopback

@@ -20,7 +20,6 @@ struct LiveUpdates: Sendable {
     static let changesMax = 1_000
 
     private let client: CaseClient
-    private let connections: WatchConnections
     private let cursors = RecentCursors()
     private let rows: LiveRows
     private let counts: LiveCounts
@@ -28,13 +27,10 @@ struct LiveUpdates: Sendable {
 
     init(client: CaseClient) {
         self.client = client
-        connections = WatchConnections(client)
         rows = LiveRows(client)
         counts = LiveCounts(client)
         callers = CallerCases(client)
     }
-
-    func shutdown() async { await connections.shutdown() }
 
     /// Streams events to one browser until it disconnects. `cursor` is the ID of its last event, or
     /// empty for a new page.
@@ -44,15 +40,12 @@ struct LiveUpdates: Sendable {
         after cursor: String,
         _ writer: inout any ResponseBodyWriter
     ) async throws {
-        let client = try connections.take()
-        defer { connections.giveBack(client) }
         var cursor = cursor.isEmpty ? cursors.start() : cursor
-        var rings = LiveRings(self.client, session, callers)
+        var rings = LiveRings(client, session, callers)
         do {
-            while let next = try await watch(client, session, views, after: cursor, &rings, &writer)
-            {
+            while let next = try await watch(session, views, after: cursor, &rings, &writer) {
                 cursor = next
-                if next.isEmpty { rings = LiveRings(self.client, session, callers) }
+                if next.isEmpty { rings = LiveRings(client, session, callers) }
             }
         } catch let error as CaseClientError where error.kind == .watchReplaced {
             try await writer.write(ServerEvent("over").bytes)
@@ -63,7 +56,6 @@ struct LiveUpdates: Sendable {
     /// a new watch must go on from there, because the batching interval changes. The cursor is empty
     /// if the browser is too far behind, which makes it reload its page.
     private func watch(
-        _ client: CaseClient,
         _ session: Session,
         _ views: [LiveView],
         after cursor: String,
@@ -86,7 +78,7 @@ struct LiveUpdates: Sendable {
         var hasMissed = cursor.isEmpty
         var events: [WatchEvent] = []
         var problems: [Problem]?
-        var saved = LiveSavedViews(self.client, session)
+        var saved = LiveSavedViews(client, session)
         do {
             while let event = try await changes.next() {
                 if let hint = event.hint {

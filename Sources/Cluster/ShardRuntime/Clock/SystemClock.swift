@@ -23,6 +23,7 @@ extension MachineClock {
 
 /// The real clocks of the machine that this process runs on.
 package struct OwnMachineClock: MachineClock {
+    package init() {}
     package func wall() -> Timestamp { SystemClock.wall() }
     package func monotonicMilliseconds() -> Int64 { SystemClock.monotonicMilliseconds() }
     package func sinceBootMilliseconds() -> Int64 { SystemClock.milliseconds(CLOCK_BOOTTIME) }

@@ -10,6 +10,10 @@ package struct RPCReply: Sendable {
     package let metadata: RPCMetadata
     /// The metadata in the response trailers.
     package let trailers: RPCMetadata
+
+    package init(message: [UInt8], metadata: RPCMetadata, trailers: RPCMetadata) {
+        (self.message, self.metadata, self.trailers) = (message, metadata, trailers)
+    }
 }
 
 /// A handle for cancelling a call.

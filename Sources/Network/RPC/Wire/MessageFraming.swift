@@ -2,7 +2,7 @@ import HTTP2Transport
 
 /// gRPC message framing: a compression flag, a four-byte length, then the message.
 package enum MessageFrame {
-    static let prefixBytes = 5
+    package static let prefixBytes = 5
     /// A message up to this size is copied into the same buffer as its length prefix. Copying is
     /// cheaper than queueing two buffers.
     private static let joinedBytesMax = 16_384

@@ -45,6 +45,7 @@ final class NodeAssembly: Sendable {
         _ configuration: NodeConfiguration,
         _ directory: DataDirectory,
         fileSystem: any LogFileSystem,
+        clock machine: any MachineClock,
         _ logger: Logger
     ) throws {
         self.configuration = configuration
@@ -109,7 +110,8 @@ final class NodeAssembly: Sendable {
         clock = SystemClock(
             floor: systemMachine.time,
             isAlone: others.isEmpty,
-            hadStep: access(directory.clockStepPath, F_OK) == 0
+            hadStep: access(directory.clockStepPath, F_OK) == 0,
+            machine: machine
         )
         let shares = DescriptorShares(
             descriptors: DescriptorShares.raiseLimit(),

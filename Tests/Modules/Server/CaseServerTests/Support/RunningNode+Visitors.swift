@@ -23,12 +23,17 @@ extension RunningNode {
         token: String = "none",
         from network: String = "203.0.113.1"
     ) async throws -> Response {
-        let reply = try await reply(
-            String(method.path.trimmingPrefix("/casecluster.v1.")),
-            request,
-            token: token,
-            metadata: RelayedAddress.metadata(network)
+        let call = RPCRequest(
+            method.path,
+            request.encodedBytes,
+            metadata: ["authorization": "Bearer \(token)"],
+            deadline: .now() + .seconds(20),
+            sender: HostAddress(network)
         )
+        let reply: RPCReply
+        do { reply = try await node.localCalls.channel().unary(call) } catch {
+            throw try Refused(error)
+        }
         return try Response(decoding: reply.message, from: .response)
     }
 
