@@ -210,6 +210,12 @@ let programs = [
 // MARK: - Tests
 
 let support = [
+    .systemLibrary(
+        name: "CXML2",
+        path: "Tests/Support/CXML2",
+        pkgConfig: "libxml-2.0",
+        providers: [.apt(["libxml2-dev"])]
+    ),
     library("Tests/Support/TestSupport"),
     library("Tests/Support/TestTraits"),
     library("Tests/Support/DirectorySupport", uses: ["CaseDirectory", "CaseModel", "Primitives"]),
@@ -339,6 +345,21 @@ let moduleTests = [
     ),
 ]
 
+let routes = [
+    suite(
+        "Tests/Routes",
+        name: "RouteTests",
+        uses: [
+            "CXML2", "CaseClient", "CaseDesk", "CaseHTTP", "CaseServer", "HTTP1Transport",
+            "HTTP2Server",
+            "Mail", "Primitives", "ProcessSupport", "RPC", "ShardRuntime", "TestSupport",
+            "WebPages", "casectl",
+            "casenode", "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix",
+            "ServiceLifecycle",
+        ]
+    )
+]
+
 let simulation = [
     library(
         "Tests/Simulation/NaiveShard",
@@ -421,7 +442,7 @@ let endToEnd = [
 // MARK: - The package
 
 let sources = [base, network, cluster, cases, server, clients, programs]
-let tests = [support, moduleTests, simulation, chaos, endToEnd]
+let tests = [support, moduleTests, routes, simulation, chaos, endToEnd]
 
 let package = Package(
     name: "CaseCluster",

@@ -8,7 +8,6 @@ import shutil
 import signal
 import struct
 import subprocess
-import urllib.error
 import urllib.parse
 import urllib.request
 import wave
@@ -19,18 +18,10 @@ CENTRE = "+46846500400"
 SCENARIOS = pathlib.Path(__file__).parent / "Sip"
 
 
-def post(url, body=None, headers=None, **fields):
-    """Returns the status and the text of the response. The fields go as a form unless there is a body."""
-    request = urllib.request.Request(url, body or urllib.parse.urlencode(fields, doseq=True).encode(), headers or {})
-    try:
-        with urllib.request.urlopen(request, timeout=PATIENCE_SECONDS) as response:
-            return response.status, response.read().decode()
-    except urllib.error.HTTPError as error:
-        return error.code, error.read().decode()
-
-
 def report(url, event, call, caller="0701234567", **fields):
-    assert post(url, **{"event": event, "callId": call, "direction": "in", "from": caller, "to": CENTRE} | fields) == (200, "{}")
+    form = urllib.parse.urlencode({"event": event, "callId": call, "direction": "in", "from": caller, "to": CENTRE} | fields)
+    with urllib.request.urlopen(url, form.encode(), PATIENCE_SECONDS) as response:
+        assert (response.status, response.read()) == (200, b"{}")
 
 
 def tone(seconds):

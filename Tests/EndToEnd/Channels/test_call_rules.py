@@ -1,8 +1,6 @@
 """The case of a phone call follows from the set of its events, whichever nodes get them."""
 import concurrent.futures
-import datetime
 import itertools
-import json
 import signal
 
 import pytest
@@ -65,58 +63,3 @@ def test_all_orders_sent_twice_across_a_kill_give_the_same_case():
             assert [file["bytes"] for entry in found for file in entry["attachments"]] == [len(sound)]
             assert case["title"] == f"Call from {case['requester']['phone']}"
         list(pool.map(check, cases))
-
-
-@pytest.fixture
-def centre():
-    with Cluster() as cluster:
-        cluster.servers = lambda _: cluster.address(1)
-        cluster.start([1], "--shards", "2")
-        staff(cluster)
-        yield cluster
-
-
-@pytest.mark.short
-def test_calls_find_their_case_and_their_agent(centre):
-    def tell(call, *events, caller="0701234567", **fields):
-        """Submits the events as call records. Returns the last response."""
-        record = {"callID": call, "callerNumber": caller, "dialledNumber": CENTRE} | fields
-        return [centre.ctl("pbx", "intake", "call", "-", text=json.dumps(record | {"event": event}))[0] for event in events][-1]
-
-    def show(response):
-        return centre.ctl("sam", "case", "show", response["id"])[0]
-
-    # The number stands on a case of a customer who is known by her address.
-    older = centre.ctl("sam", "case", "create", "An invoice", "--requester-name", "Ann Lind", "--requester-address", "ann@example.com",
-                       "--requester-phone", "+46701234567")[0]["id"]
-    centre.ctl("sam", "case", "close", older, "Paid.")
-    centre.ctl("eva", "agent", "presence", "available")
-
-    first = tell("1", "newCall")
-    assert [(case["title"], case["owner"]) for case in centre.ctl("eva", "case", "list", "--in-call")] == [("Call from Ann Lind", None)]
-    # A later call, whose hangup is lost, times out and gets Eva's only free place. So the ringing one was passed over.
-    long_ago = (datetime.datetime.now(datetime.UTC) - datetime.timedelta(minutes=11)).isoformat(timespec="seconds")
-    lost = tell("lost", "newCall", caller="sip:bo@example.org", at=long_ago)
-    until("the missed call is assigned", lambda: show(lost)["owner"] == "eva")
-    assert (show(lost)["title"], show(lost)["due_at"], show(first)["owner"]) == ("Call back: bo", None, None)
-
-    tell("1", "hangup")
-    assert tell("1", "hangup")["duplicate"]
-    assert {tell(call, "hangup")["id"] for call in "23"} == {first["id"]}
-    assert (show(first)["title"], show(first)["call_count"], show(first)["first_response_at"]) == ("Call back: Ann Lind", 3, None)
-
-    # Eva calls back from her direct number, although she is at her maximum, and transfers the call.
-    back = {"direction": "outbound", "caller": "+46846500401", "dialledNumber": "070-123 45 67"}
-    assert tell("4", "answer", **back)["id"] == first["id"]
-    assert (show(first)["owner"], show(first)["needs_call_back"]) == ("eva", False) and show(first)["first_response_at"]
-    assert tell("5", "answer", **back)["outcome"] == tell("6", "newCall", caller="201", dialledNumber="202")["outcome"] == "ignored"
-
-    again = tell("7", "answer", answeringNumber="299")
-    assert again["id"] != first["id"] and (show(again)["owner"], show(again)["call"]["answering_number"]) == (None, "299")
-    tell("7", "answer", agent="Sam Berg")
-    assert show(again)["owner"] == "sam"
-    whole = {"callID": "7", "direction": "inbound", "dialledNumber": CENTRE, "startedAt": long_ago, "transcript": "Hello."}
-    assert centre.ctl("pbx", "intake", "call", "-", text=json.dumps(whole))[0]["id"] == again["id"]
-
-    assert len({tell(call, "hangup", caller="anonymous")["id"] for call in "89"}) == 2
-    centre.refuses("eva", "admin", "agent", "set", "sam", "--phone", "sip:201@pbx")

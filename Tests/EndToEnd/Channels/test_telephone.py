@@ -1,12 +1,10 @@
 """The call webhook, and calls at the desk."""
-import json
 import re
 import signal
-import xml.etree.ElementTree
 
 import pytest
 from playwright.sync_api import expect
-from telephone import CENTRE, Exchange, leave_voicemail, post, report, tone
+from telephone import CENTRE, Exchange, leave_voicemail, report, tone
 
 from cluster import DESK, NODES, until
 from stage import Screen
@@ -43,40 +41,6 @@ class Line:
 @pytest.fixture
 def line(node, samples):
     return Line(node)
-
-
-@pytest.mark.long
-def test_the_webhook_reads_both_dialects_and_says_what_is_wrong(node, line):
-    # sipgate: numbers without a plus, repeated fields, a forwarded call, and its voicemail box as an answer.
-    first = {"callId": "s1", "from": "492111234567", "to": CENTRE[1:], "direction": "in"}
-    status, text = post(f"{line.url}?sipgate", event="newCall", **first, **{"user[]": ["Eva Lind", "Sam Holm"]})
-    response = xml.etree.ElementTree.fromstring(text)
-    assert (status, response.tag, response.attrib) == (200, "Response", dict.fromkeys(("onAnswer", "onHangup"), f"{line.url}?sipgate"))
-    second = first | {"callId": "s2", "origCallId": "s1"}
-    for fields in ({"event": "hangup", "cause": "forwarded"} | first, {"event": "answer", "user": "voicemail"} | second,
-                   {"event": "hangup", "cause": "normalClearing"} | second):
-        assert post(response.get("onHangup"), **fields)[0] == 200
-    case = line.case("s1", "missed")
-    line.await_events(case, "newCall", "hangup")
-    assert case["requester"]["phone"] == "+492111234567"
-    behind_proxy = post(f"{line.url}?sipgate", headers={"Host": "desk.example.com"}, event="newCall", **first)[1]
-    assert 'onAnswer="https://desk.example.com/calls/' in behind_proxy
-
-    # Zammad: JSON, here with numbers in place of texts, and with the token in a header.
-    body = json.dumps({"event": "answer", "callId": 77, "from": "sip:ann@pbx.example", "answeringNumber": 401, "user": ["Eva"], "queue": {}})
-    assert post(f"{node.address}/calls", body.encode(), {"Authorization": f"Bearer {line.token}"}) == (200, "{}")
-    assert line.case("77", "answered")["owner"] == "eva"
-
-    for words, fields in (("event:", {"event": "ring", "callId": "x"}), ("callId:", {"event": "newCall"}), ("file:", {"event": "voicemail", "callId": "x"}),
-                          ("direction:", {"event": "newCall", "callId": "x", "direction": "up"}), ("JSON", {"body": b'{"a":' + b"[" * 9_000})):
-        status, text = post(line.url, **fields)
-        assert status == 400 and words in text, text
-    assert post(line.url, b"a" * 17_000)[0] == 413
-    # A busy node responds before it has checked the token, and drops the event later.
-    for token, status in ((line.token[:-4] + "AAAA", 401), (line.sam, 403)):
-        until(f"status {status}", lambda: post(f"{node.address}/calls/{token}", event="dtmf", callId="x")[0] == status)
-    assert post(f"{node.address}/calls", event="newCall", callId="x")[0] == 401
-    assert len(line.cases()) == 2 and line.token not in node.cluster.log(1)
 
 
 @pytest.mark.long
@@ -145,34 +109,6 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     # The caller has no address, so resolving needs no message.
     page.locator(".moves").get_by_text("Resolve", exact=True).first.click()
     until("the call back is resolved", lambda: line.case("c5", "missed")["status"] == "resolved")
-
-
-@pytest.mark.long
-def test_the_settings_page_makes_a_url_and_lists_its_events(node, browser, samples, pictures):
-    node.ctl("agent", "set", "sam", "--admin")
-    sam = Screen(browser, samples[1])
-    sam.page.goto(f"{node.address}/settings/telephone")
-    sam.see("No events have arrived yet", "#events")
-    sam.page.get_by_role("button", name="Create webhook URL").click()
-    url = sam.page.locator("#secret").input_value()
-    pictures(sam, "telephone-url")
-    for number in range(20):
-        assert post(url, event="dtmf", callId=number)[0] == 200
-    report(url, "newCall", "c1", "<b>Ann</b>")
-    assert post(url, event="ring")[0] == 400
-    assert post(f"{node.address}/calls", event="newCall")[0] == 401
-
-    def is_filed():
-        sam.page.goto(f"{node.address}/settings/telephone")
-        return sam.page.locator("#events tbody a").count()
-    until("the event has its case", is_filed)
-    rows = sam.page.locator("#events tbody tr")
-    expect(rows).to_have_count(20)
-    expect(rows.nth(0)).to_contain_text("event: must be newCall")
-    expect(rows.nth(1)).to_contain_text("<b>Ann</b>")
-    sam.see("wrong token", "#events")
-    assert url not in sam.page.content()
-    pictures(sam, "telephone-events")
 
 
 @pytest.mark.long

@@ -1,11 +1,8 @@
 """The calls as JSON over HTTP."""
-import base64
-import gzip
 import json
 import os
 import pathlib
 import re
-import socket
 import statistics
 import struct
 import subprocess
@@ -31,7 +28,8 @@ def document(cluster):
     return json.load(urllib.request.urlopen(f"http://{cluster.address(1, DESK)}/openapi.json"))
 
 
-def the_pages_commands(cluster, api):
+@pytest.mark.short
+def test_the_guides_curl_commands_work(cluster, api):
     env = os.environ | {"TOKEN": api.token, "DESK": f"http://{cluster.address(1, DESK)}", "CASE": api.create(), "no_proxy": "*"}
     for page in ("README.md", "Deploy/Guide/api.md"):
         commands = re.findall(r"^curl (?:.*\\\n)*.*", (ROOT / page).read_text(), re.M)
@@ -39,74 +37,6 @@ def the_pages_commands(cluster, api):
         for command in commands:
             done = subprocess.run(command.replace("http://127.0.0.1:7480", "$DESK") + " --fail-with-body", shell=True, env=env, capture_output=True)
             assert done.returncode == 0, (command, done.stdout)
-
-
-def bad_requests(cluster, api):
-    before = api("Cases/List")
-    for fields, name in (({"titel": ""}, "titel"), ({"links": [{"kind": 1.5}]}, "links[0].kind"), ({"message": ""}, "message")):
-        status, error = api.send("Cases/Create", NEW | fields)
-        assert (status, error["code"], error["details"][0]["debug"]["field"]) == (400, "invalid_argument", name) and name in error["message"]
-    packed = gzip.compress(json.dumps(NEW).encode())
-    for status, body, options in (
-        (400, b'{"message": ', {}), (405, None, {"method": "GET"}), (415, NEW, {"content_type": "text/plain"}),
-        (415, NEW, {"content_encoding": "br"}), (400, packed[:-4] + struct.pack("<I", 3), {"content_encoding": "gzip"}),
-        (413, gzip.compress(bytes(2 << 20)), {"content_encoding": "gzip"}), (413, NEW | {"title": "a" * (2 << 20)}, {}),
-        (400, NEW, {"connect_timeout_ms": "soon"}), (504, NEW, {"connect_timeout_ms": "0"}), (401, NEW, {"authorization": "Bearer x"}),
-    ):
-        assert api.send("Cases/Create", body, **options)[0] == status, options
-    assert [api.send(call, {})[0] for call in ("Cases/Watch", "Peer/Read", "Webhooks/List")] == [404, 404, 403]
-    assert api("Cases/List") == before
-
-
-def a_cookie(cluster, api):
-    browser = Api(cluster, None)
-    form = {"Origin": f"http://{cluster.address(1, DESK)}", "Content-Type": "application/x-www-form-urlencoded"}
-    browser.connection.request("POST", "/signin", f"token={api.token}", form)
-    cookie = browser.connection.getresponse().getheader("Set-Cookie").split(";")[0]
-    calls = [path.removeprefix("/casecluster.v1.") for path in document(cluster)["paths"] if "Health" not in path]
-    statuses = {call: Api(cluster, None).send(call, {}, cookie=cookie)[0] for call in calls}
-    assert len(calls) > 100 and max(statuses.values()) < 500, "the node serves every documented call"
-    assert {call.split("/")[0] for call, status in statuses.items() if status != 401} == {"Access", "Help", "Visitors"}
-
-
-@pytest.mark.short
-def test_a_program_calls_with_json_and_a_token(cluster, api):
-    first = api.send("Cases/Create", gzip.compress(json.dumps(NEW).encode()), content_encoding="gzip", idempotency_key="k")
-    assert first == api.send("Cases/Create", NEW | {"idempotency_key": "k"}) and first[1]["status"] == "CASE_STATUS_NEW"
-    assert NEW["message"] in [entry.get("text") for entry in api("Cases/History", caseId=first[1]["caseId"])["entries"]]
-    the_pages_commands(cluster, api)
-    bad_requests(cluster, api)
-    a_cookie(cluster, api)
-
-
-@pytest.mark.short
-def test_strangers_have_limits_on_unread_responses_and_unpacked_bytes(cluster, api):
-    def first_status(call, body, headers):
-        """Leaves the connection open, and the rest of the response unread."""
-        unread.append(line := socket.socket())
-        line.settimeout(60)
-        line.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
-        line.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 536)  # This keeps the node's send buffer small.
-        line.connect((api.connection.host, api.connection.port))
-        head = f"POST /casecluster.v1.{call} HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: {len(body)}\r\n{headers}\r\n\r\n"
-        line.sendall(head.encode() + body)
-        return int(line.recv(12)[9:])
-
-    unread, visitor, content = [], Api(cluster, None), base64.b64encode(b"a" * 1_000_000).decode()
-    assert first_status("Directory/Me", b"{}", "Expect: 100-continue") == 100
-    cluster.ctl("admin", "widget", "add", "shop")
-    status, chat = visitor.send("Visitors/Begin", iter([b'{"widget": "shop", "text": "Hi", ', b'"key": "%s"}' % (b"d1" * 16)]))
-    assert status == 200, chat
-    visitor.token = chat["token"]
-    file = visitor("Cases/Upload", caseId=chat["caseId"], fileName="a.txt", content=content)
-    visitor("Visitors/Send", idempotencyKey="k", text="See this.", files=[file["token"]])
-    entries = visitor("Cases/History", caseId=chat["caseId"])["entries"]
-    read = {"caseId": chat["caseId"], "number": next(entry["number"] for entry in entries if "a.txt" in str(entry))}
-    assert content in visitor("Cases/GetFile", **read).values()
-    assert 429 in (first_status("Cases/GetFile", json.dumps(read).encode(), f"Authorization: Bearer {visitor.token}") for _ in range(40))
-    bomb = gzip.compress(b"[" * 1_000_000)
-    assert 429 in (Api(cluster, None).send("Visitors/Begin", bomb, content_encoding="gzip")[0] for _ in range(600))
-    assert content in api("Cases/GetFile", **read).values()
 
 
 @pytest.mark.short
@@ -119,11 +49,6 @@ def test_a_forbidden_change_reaches_no_log_through_any_node(cluster):
     Api(cluster, "admin")("Directory/PutTeam", team={"name": "permitted-team"})
     stored = b"".join(contents(path) for path in cluster.work.glob("data-*/**/*") if path.is_file())
     assert (b"permitted-team" in stored, b"forbidden-team" in stored) == (True, False)
-
-
-@pytest.mark.release
-def test_the_largest_file_fits_in_base64(api):
-    assert api("Cases/Upload", caseId=api.create(), fileName="film.mp4", content=base64.b64encode(os.urandom(25 << 20)).decode())
 
 
 @pytest.mark.release

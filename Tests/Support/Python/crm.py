@@ -33,9 +33,6 @@ class Api:
     def create(self, **fields):
         return self("Cases/Create", **{"requester": {"address": "ann@kund.example"}, "message": "It is dark."} | fields)["caseId"]
 
-    def execute(self, case, **action):
-        return self("Cases/Execute", caseId=case, **action)
-
 
 class Receiver(http.server.ThreadingHTTPServer):
     """Keeps the events that the specification's own library has verified. `answer` returns an event's status, or None to hang up."""
@@ -57,11 +54,11 @@ class Receiver(http.server.ThreadingHTTPServer):
                 receiver.events.append(receiver.keep(event | {"header": self.headers["webhook-id"], "arrived": time.time()}))
             self.close_connection = status is None
             if status:
-                self.wfile.write(f"HTTP/1.1 {status} -\r\nLocation: {receiver.location}\r\nContent-Length: 0\r\n\r\n".encode())
+                self.wfile.write(f"HTTP/1.1 {status} -\r\nContent-Length: 0\r\n\r\n".encode())
 
     def __init__(self, cluster, name=None, *options):
         super().__init__(("127.0.0.1", 0), self.Handler)
-        self.url = self.location = f"http://127.0.0.1:{self.server_port}/hidden-path"
+        self.url = f"http://127.0.0.1:{self.server_port}/hidden-path"
         self.events, self.unverified, self.answer, self.keep = [], 0, lambda _: 200, lambda event: event
         if name:
             admin = Api(cluster, "admin")

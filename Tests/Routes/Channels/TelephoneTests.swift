@@ -1,0 +1,230 @@
+import CaseClient
+import Foundation
+import TestSupport
+import Testing
+
+struct TelephoneTests {
+    @Test func callsFindTheirCaseAndTheirAgent() async throws {
+        try await withCentre { centre, node in
+            try await node.ctl("team add phones")
+            try await node.ctl("queue add hotline --team phones --address \(Centre.number)")
+            try await node.ctl(
+                "agent add eva --team phones --phone 201 --phone '08-465 004 01' --maximum 1"
+            )
+            try await node.ctl("agent set sam --team phones --display-name 'Sam Berg'")
+            let (eva, pbx) = try await (node.client(for: "eva"), node.add("pbx", .intake))
+            @discardableResult
+            func tell(_ call: JSON, _ event: JSON, _ fields: JSON = [:]) async throws -> JSON {
+                let record: JSON = [
+                    "callID": call, "event": event, "callerNumber": "0701234567",
+                    "dialledNumber": "\(Centre.number)",
+                ]
+                return try await node.ctl(
+                    "intake call -",
+                    as: pbx,
+                    input: record.merging(fields).text
+                )[0]
+            }
+
+            // The number stands on a case of a customer who is known by her address.
+            let older = try await centre.create([
+                "requester": [
+                    "name": "Ann Lind", "address": "ann@example.com", "phone": "+46701234567",
+                ]
+            ])
+            try await centre.ctl("case close \(older) Paid.")
+            try await node.ctl("agent presence available", as: eva)
+            let first = try await tell("1", "newCall")["id"].text
+            check(
+                try await node.ctl("case list --in-call", as: eva).items.map {
+                    $0.pick("title", "owner")
+                },
+                is: [["Call from Ann Lind", .null]]
+            )
+            // A later call, whose hangup is lost, times out and gets Eva's only free place. So the
+            // ringing one was passed over.
+            let longAgo = JSON.string((node.now - 660).ISO8601Format())
+            let lost = try await tell(
+                "lost",
+                "newCall",
+                ["callerNumber": "sip:bo@example.org", "at": longAgo]
+            )["id"].text
+            try await until("the missed call is assigned") {
+                try await centre.get(lost)["owner"] == "eva"
+            }
+            check(
+                try await centre.show(lost).pick("title", "due_at"),
+                is: ["Call back: bo", .null]
+            )
+            check(try await centre.show(first)["owner"], is: .null)
+
+            try await tell("1", "hangup")
+            check(try await tell("1", "hangup")["duplicate"], is: true)
+            for call: JSON in ["2", "3"] {
+                check(try await tell(call, "hangup")["id"].text, is: first)
+            }
+            check(
+                try await centre.show(first).pick("title", "call_count", "first_response_at"),
+                is: ["Call back: Ann Lind", 3, .null]
+            )
+
+            // Eva calls back from her direct number, although she is at her maximum.
+            let back: JSON = [
+                "direction": "outbound", "callerNumber": "+46846500401",
+                "dialledNumber": "070-123 45 67",
+            ]
+            check(try await tell("4", "answer", back)["id"].text, is: first)
+            let calledBack = try await centre.show(first)
+            check(calledBack.pick("owner", "needs_call_back"), is: ["eva", false])
+            check(calledBack["first_response_at"] != .null)
+            check(try await tell("5", "answer", back)["outcome"], is: "ignored")
+            check(
+                try await tell("6", "newCall", ["callerNumber": "201", "dialledNumber": "202"])[
+                    "outcome"
+                ],
+                is: "ignored"
+            )
+
+            let again = try await tell("7", "answer", ["answeringNumber": "299"])["id"].text
+            let unowned = try await centre.show(again)
+            check(again != first)
+            check([unowned["owner"], unowned["call"]["answering_number"]], is: [.null, "299"])
+            try await tell("7", "answer", ["agent": "Sam Berg"])
+            check(try await centre.get(again)["owner"], is: "sam")
+            let whole: JSON = [
+                "callID": "7", "direction": "inbound", "dialledNumber": "\(Centre.number)",
+                "startedAt": longAgo, "transcript": "Hello.",
+            ]
+            check(
+                try await node.ctl("intake call -", as: pbx, input: whole.text)[0]["id"].text,
+                is: again
+            )
+
+            let hidden: JSON = ["callerNumber": "anonymous"]
+            check(try await tell("8", "hangup", hidden)["id"] != tell("9", "hangup", hidden)["id"])
+            try await node.ctl("agent set sam --phone sip:201@pbx", refuses: "eva")
+        }
+    }
+
+    @Test func theWebhookReadsBothDialectsAndSaysWhatIsWrong() async throws {
+        try await withCentre { centre, node in
+            try await node.ctl("agent add eva --team default --display-name 'Eva Lind' --phone 401")
+            let token = try await node.add("pbx", .intake).token
+            let (path, sipgate) = ("/calls/\(token)", "/calls/\(token)?sipgate")
+            func post(
+                _ target: String,
+                _ body: String,
+                _ headers: [String: String] = [:]
+            ) async throws -> TestResponse {
+                let form = ["Content-Type": "application/x-www-form-urlencoded"]
+                return try await node.request(
+                    .post,
+                    target,
+                    headers: form.merging(headers) { $1 },
+                    body: Array(body.utf8)
+                )
+            }
+            // The webhook may respond before an event is stored.
+            func filed(_ call: JSON) async throws -> JSON {
+                try await until("the call \(call)") {
+                    try await centre.ctl("case list --channel call").items.first {
+                        $0["call"].pick("id", "state") == call
+                    }
+                }
+            }
+
+            // sipgate: numbers without a plus, repeated fields, a forwarded call, and its voicemail
+            // box as an answer.
+            let parties = "from=492111234567&to=46846500400&direction=in"
+            let (first, second) = ("callId=s1&\(parties)", "callId=s2&origCallId=s1&\(parties)")
+            let response = try await post(
+                sipgate,
+                "event=newCall&\(first)&user%5B%5D=Eva+Lind&user%5B%5D=Sam+Holm"
+            )
+            let url = node.address + sipgate
+            check(response.status, is: 200)
+            check(
+                response.text,
+                is:
+                    #"<?xml version="1.0" encoding="UTF-8"?><Response onAnswer="\#(url)" onHangup="\#(url)"/>"#
+            )
+            for event in [
+                "hangup&cause=forwarded&\(first)", "answer&user=voicemail&\(second)",
+                "hangup&cause=normalClearing&\(second)",
+            ] {
+                check(try await post(sipgate, "event=\(event)").status, is: 200)
+            }
+            let missed = try await filed(["s1", "missed"])
+            let events = try await centre.ctl("case history \(missed["id"].text)").items.filter {
+                $0["call"] != .null
+            }
+            check(JSON.array(events).texts("field"), is: ["newCall", "hangup"])
+            check(missed["requester"]["phone"], is: "+492111234567")
+            check(
+                try await post(sipgate, "event=newCall&\(first)", ["Host": "desk.example.com"])
+                    .text,
+                has: #"onAnswer="https://desk.example.com/calls/"#
+            )
+
+            // Zammad: JSON, here with numbers in place of texts, and with the token in a header.
+            let json: JSON = [
+                "event": "answer", "callId": 77, "from": "sip:ann@pbx.example",
+                "answeringNumber": 401, "user": ["Eva"], "queue": [:],
+            ]
+            let answer = try await post("/calls", json.text, ["Authorization": "Bearer \(token)"])
+            check("\(answer.status) \(answer.text)", is: "200 {}")
+            check(try await filed(["77", "answered"])["owner"], is: "eva")
+
+            let faults = [
+                "event:": "event=ring&callId=x", "callId:": "event=newCall",
+                "file:": "event=voicemail&callId=x",
+                "direction:": "event=newCall&callId=x&direction=up",
+                "JSON": #"{"a":"# + String(repeating: "[", count: 9_000),
+            ]
+            for (words, body) in faults {
+                let refusal = try await post(path, body)
+                check(refusal.status, is: 400)
+                check(refusal.text, has: words)
+            }
+            check(try await post(path, String(repeating: "a", count: 17_000)).status, is: 413)
+            // A busy node responds before it has checked the token, and drops the event later.
+            for (wrong, status) in [("\(token.dropLast(4))AAAA", 401), (centre.sam.token, 403)] {
+                try await until("status \(status)") {
+                    try await post("/calls/\(wrong)", "event=dtmf&callId=x").status == status
+                }
+            }
+            check(try await post("/calls", "event=newCall&callId=x").status, is: 401)
+            check(try await centre.ctl("case list --channel call").items.count, is: 2)
+            check(node.log.text.value, lacks: token)
+        }
+    }
+
+    @Test func theSettingsPageMakesAURLAndListsItsEvents() async throws {
+        try await withCentre { centre, node in
+            try await node.ctl("agent set sam --admin")
+            let sam = try await node.signIn("sam")
+            try await sam.visit("/settings/telephone")
+            sam.see("No events have arrived yet", in: "#events")
+            try await sam.press("Create webhook URL")
+            let path = String(try sam.find("#secret").value.trimmingPrefix(node.address))
+            for number in 0..<20 {
+                check(
+                    try await node.post(path, ["event": "dtmf", "callId": "\(number)"]).status,
+                    is: 200
+                )
+            }
+            try await centre.report("newCall", of: "c1", from: "<b>Ann</b>", to: path)
+            check(try await node.post(path, ["event": "ring"]).status, is: 400)
+            check(try await node.post("/calls", ["event": "newCall"]).status, is: 401)
+            try await until("the event has its case") { () -> Bool in
+                try await sam.visit("/settings/telephone")
+                return !sam.all("#events tbody a").isEmpty
+            }
+            sam.see(20, of: "#events tbody tr")
+            sam.see("event: must be newCall", in: "#events tbody tr:first-child")
+            sam.see("<b>Ann</b>", in: "#events tbody tr:first-child + tr")
+            sam.see("wrong token", in: "#events")
+            check(sam.html, lacks: path)
+        }
+    }
+}
