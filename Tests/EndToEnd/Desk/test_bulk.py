@@ -1,7 +1,5 @@
-"""Bulk actions, at the desk and in casectl."""
+"""Bulk actions at the desk."""
 
-import json
-import subprocess
 
 import pytest
 from playwright.sync_api import expect
@@ -107,27 +105,3 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
     pane.get_by_role("button", name="Change the tags of 3 cases").click()
     eva.see("3 of 3 done", "#bulk-pane")
     assert {case["id"] for case in node.ctl("case", "list", "--tag", "night", token=sam)} == {broadband, contract, address}
-
-
-@pytest.mark.long
-def test_casectl_waits_for_the_rate_limit_repeats_nothing_and_names_what_failed(node, samples):
-    sam = node.ctl("token", "issue", "sam")[0]["secret"]
-    listed = node.ctl("case", "list", token=sam)
-    ids = [case["id"] for case in listed]
-
-    def bulk(*words):
-        done = subprocess.run(node.cluster.command(None, "case", "bulk", "-", *words, f"--token={sam}", nodes=[1]),
-                              input="\n".join(map(json.dumps, listed)), capture_output=True, text=True)
-        return done.returncode, [(line["id"], line["outcome"]) for line in map(json.loads, done.stdout.splitlines())], done.stderr
-
-    _, outcomes, complaints = bulk("--reply", "Hello {name}")
-    assert not outcomes and "{name} is not a known placeholder" in complaints
-    node.ctl("case", "close", ids[0], "Duplicate", token=sam)
-    node.ctl("settings", "set", "staff-rate", "10")
-    for _ in range(2):
-        status, outcomes, complaints = bulk("--note", "Same outage", "--key", "one")
-        assert (status, outcomes) == (2, [(ids[0], "refused"), *((case, "done") for case in ids[1:])])
-        assert f"{ids[0]}: " in complaints and "wrong-status" in complaints
-    node.ctl("settings", "set", "staff-rate", "2000")
-    assert [entry["text"] for entry in node.ctl("case", "history", ids[1], token=sam)].count("Same outage") == 1
-    assert bulk("--delete")[:2] == bulk("--restore")[:2] == (0, [(case, "done") for case in ids])

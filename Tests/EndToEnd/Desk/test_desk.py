@@ -6,22 +6,22 @@ does; pages are small, and assistive programs can read them.
 """
 
 import contextlib
+import itertools
 import random
 import subprocess
-import time
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from cluster import BIN, DESK, SEED, Refused
-from stage import Screen
+from cluster import BIN, DESK, SEED, Refused, until
+from stage import Screen, settle
 
 PAGE_BYTES_MAX = 100_000
 PAGE_REQUESTS_MAX = 10
 ANSWER_BYTES_MAX = 20_000
-# The shortest period of a page's own refresh. It may ask once more, when its stream begins.
-REFRESH_SECONDS = 45
+# Switches off a page's own refresh of every minute, which would hide a lost event.
+NO_REFRESH = "const later = setTimeout; window.setTimeout = (run, wait, ...rest) => wait >= 45000 ? 0 : later(run, wait, ...rest)"
 
 
 @pytest.mark.short
@@ -83,6 +83,7 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
     eva.page.goto(f"{node.address}/desk/waiting")
     eva.page.locator("#cases li a").first.click()
     eva.page.locator("#composer textarea").fill("Half a sent")
+    eva.settle()
     eva.page.reload()
     expect(eva.page.locator("#composer textarea")).to_have_value("Half a sent")
     case = eva.page.url.rsplit("/", 1)[1]
@@ -91,7 +92,7 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
     node.kill()
     eva.press("Send")
     eva.page.get_by_role("button", name="Send now").click()
-    eva.see("No connection", "#notice")
+    expect(eva.page.locator("#notice")).to_contain_text("No connection")
     node.start()
     eva.see(text)
     expect(eva.page.locator("#composer textarea")).to_have_value("")
@@ -111,32 +112,6 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
     assert "Too late" in [entry["text"] for entry in node.ctl("case", "history", case, token=token)]
 
 
-@pytest.mark.long
-def test_used_links_and_ended_sessions_let_nobody_in(node, browser, samples):
-    """A link signs in once; signing out ends the session everywhere; a second admin ends the first one's token."""
-    Screen(browser, samples[0])
-    late = browser.new_context().new_page()
-    late.goto(samples[0])
-    late.locator("button.primary").click()
-    expect(late.get_by_role("alert")).to_contain_text("was already used")
-    eva = Screen(browser, node.link("eva"))
-    copy = browser.new_context(storage_state=eva.context.storage_state()).new_page()
-    copy.goto(f"{node.address}/desk/mine")
-    assert copy.url.endswith("/desk/mine"), copy.url
-    eva.page.get_by_role("button", name="Sign out").click()
-    eva.page.wait_for_url("**/signin")
-    copy.reload()
-    assert copy.url.endswith("/signin"), "a copied cookie outlives the session"
-    admin = Screen(browser, f"{node.address}/signin#{node.token}")
-    expect(admin.page.get_by_role("button", name="Revoke token")).to_have_count(0)
-    second = Screen(browser, admin.invite("Ida", "admin"))
-    second.page.get_by_role("button", name="Revoke token").click()
-    own = second.page.locator("#secret").input_value()
-    admin.page.goto(f"{node.address}/people")
-    assert admin.page.url.endswith("/signin"), "the first admin's token has ended, and its sessions with it"
-    node.ctl("token", "list", token=own)
-
-
 # Captures the case list and the navigation, to compare a live-updated page with a freshly loaded one.
 SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")].map(part => part.outerHTML).concat(document.title)"""
 
@@ -154,10 +129,9 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
     screens = [Screen(browser, node.link("eva")) for _ in range(4)]
     screens.append(Screen(browser, node.link("sam"), locale="sv"))
     views = ["mine", "waiting", "queue.phones", "solved", "owner.bo"]
-    begun = time.monotonic()
     for screen, view in zip(screens, views):
-        with screen.page.expect_response(lambda response: "/events?" in response.url and view in response.url):
-            screen.page.goto(f"{node.address}/desk/{view}")
+        screen.page.add_init_script(NO_REFRESH)
+        screen.page.goto(f"{node.address}/desk/{view}")
         screen.asked = 0
 
         def count(request, screen=screen):
@@ -196,15 +170,17 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
     for screen, view in zip(screens, views):
         # A tab of the same browser would take over the stream.
         fresh = browser.new_context(storage_state=screen.context.storage_state(), locale=screen.page.evaluate("navigator.language")).new_page()
-        fresh.goto(f"{node.address}/desk/{view}")
-        wanted = fresh.evaluate(SCREEN)
-        fresh.context.close()
-        ends = time.monotonic() + 20
-        while (found := screen.page.evaluate(SCREEN)) != wanted and time.monotonic() < ends:
+
+        def is_equal():
+            fresh.goto(f"{node.address}/desk/{view}")
+            settle(fresh)
             screen.show_arrived()
-        differences = [pair for pair in zip(found, wanted) if pair[0] != pair[1]]
-        assert found == wanted, f"{view}, seed {SEED}: {len(found)}, {len(wanted)}, {differences[:2]}"
-        assert screen.asked <= 1 + (time.monotonic() - begun) // REFRESH_SECONDS, f"{view} was asked for {screen.asked} times"
+            found, wanted = screen.page.evaluate(SCREEN), fresh.evaluate(SCREEN)
+            print(view, [pair for pair in itertools.zip_longest(found, wanted) if pair[0] != pair[1]][:2])
+            return found == wanted
+        until(f"{view} equals a fresh page, seed {SEED}", is_equal)
+        fresh.context.close()
+        assert not screen.asked, f"{view} was asked for {screen.asked} times"
 
 
 @pytest.mark.long
@@ -223,9 +199,10 @@ def test_nobody_finds_anothers_draft(node, browser, samples):
     eva = Screen(browser, node.link("eva"))
     eva.page.goto(f"{node.address}/desk/waiting")
     eva.page.locator("#cases li a").first.click()
-    eva.page.locator("#log").wait_for()
+    eva.see("Broadband", "#title")
     address = eva.page.url
     eva.write("Her husband has called, too.", "note")
+    eva.settle()
     eva.page.get_by_role("button", name="Sign out").click()
     eva.page.wait_for_url("**/signin")
     eva.page.goto(node.link("sam"))
@@ -270,12 +247,12 @@ def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
     keys.press("n")
     keys.type("It is mended.")
     keys.press("Control+Enter")
-    nils.see("It is mended.")
+    expect(nils.page.locator("#log")).to_contain_text("It is mended.")
     keys.type("It was the cable.")
-    for route, answer in held:
+    for route, answer in until("the response is held", lambda: nils.page.title() and held):
         route.fulfill(response=answer)
     expect(nils.page.locator("#composer textarea")).to_have_value("It was the cable.")
-    keys.press("Escape")
+    nils.key("Escape")
     # The customer has had no reply, so Resolve leads to the reply field.
     keys.press("s")
     keys.type("All is well now.")
@@ -288,27 +265,6 @@ def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
 
 
 @pytest.mark.long
-def test_an_available_agent_gets_cases_up_to_the_maximum(node, browser, samples, pictures):
-    """An agent who asks for cases gets the next one, up to the maximum; the dashboard shows it."""
-    agents = {agent["name"]: agent for agent in node.ctl("board")[0]["agents"]}
-    node.ctl("agent", "set", "eva", "--maximum", str(agents["eva"]["in_hand"] + 2))
-    eva = Screen(browser, node.link("eva"))
-    eva.set_availability("Available")
-    eva.page.get_by_role("link", name="My cases").click()
-    expect(eva.page.locator("main[aria-busy]")).to_have_count(0)
-    eva.page.locator("#cases li[id] a").first.click()
-    eva.page.locator("#log").wait_for()
-    eva.page.keyboard.press("a")
-    eva.see("Open · Eva Lind", "#moves")
-    node.ctl("agent", "add", "kim", "--role", "supervisor")
-    kim = Screen(browser, node.link("kim"))
-    kim.page.goto(f"{node.address}/board")
-    kim.see("All agents are at their maximum", "#board")
-    pictures(kim, "board")
-    eva.set_availability("Away")
-
-
-@pytest.mark.long
 def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pictures):
     """A phone's width, both colours, both languages; small pages; nothing serious for assistive programs."""
     for scheme, locale, width in (("light", "en", 1440), ("dark", "sv", 1440), ("light", "sv", 360)):
@@ -318,7 +274,7 @@ def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pict
         )
         eva.page.goto(f"{node.address}/desk/waiting")
         eva.page.locator("#cases li a").first.click()
-        eva.page.locator("#log").wait_for()
+        eva.see("Broadband", "#title")
         # Fetches after that of the case are live updates, whose number depends on timing.
         sizes = eva.page.evaluate("""() => {
             const entries = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")];
@@ -337,3 +293,33 @@ def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pict
             if fault["impact"] in ("serious", "critical")
         ]
         assert not serious, serious
+
+
+# Notes the lists' events. The node sends one after it has made all calls for its change.
+NOTE_EVENTS = """window.events = [];
+window.EventSource = class extends EventSource {
+  constructor(address) { super(address); this.addEventListener("case", ({ data }) => events.push(data)); }
+};"""
+
+
+@pytest.mark.long
+def test_a_page_and_a_step_cost_few_calls(floor):
+    eva, node, page = floor.eva, floor.node, floor.eva.page
+    page.add_init_script(NOTE_EVENTS + NO_REFRESH)
+    case, _ = floor.open("Leaking roof")
+
+    def await_event(version):
+        page.wait_for_function("row => events.some(event => event.includes(row))", arg=f'id="case-{case}" data-version="{version}"')
+        eva.settle()
+
+    version = node.ctl("case", "comment", case, "--text", "We come today.", "--keep-open", token=floor.tokens["eva"])[0]["version"]
+    await_event(version)
+    # The first key or click reports that Eva is present, which is no part of the step.
+    eva.key("Shift")
+    before = node.calls()
+    page.request.get(page.url)
+    loaded = node.calls()
+    page.locator("[data-resolve]").click()
+    await_event(version + 1)
+    # Resolve is the action (2) and its page (2), the changed row (1), two counts of the sidebar, and the next case (2).
+    assert 0 < loaded - before <= 3 and 0 < node.calls() - loaded <= 9

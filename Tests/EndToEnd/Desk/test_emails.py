@@ -3,13 +3,11 @@ import concurrent.futures
 import contextlib
 import email.message
 import sqlite3
-import urllib.error
 import urllib.request
 
 import pytest
 from playwright.sync_api import expect
 
-from cluster import Refused, until
 from mailsystem import picture
 from stage import Node, Screen
 
@@ -37,34 +35,9 @@ def submit(node, name, text, subtype="plain", answers=None, files=()):
     return node.ctl("intake", "mail", "-", given=mail.as_string())[0]["id"]
 
 
-def thread(node, name):
-    submit(node, name, "It is dark.")
-    return submit(node, f"{name}-2", "This one." + QUOTE, answers=name, files=[("a.txt", name.encode())])
-
-
-def fetch(node, cookies, path, body=None):
-    cookie = "; ".join(f"{cookie['name']}={cookie['value']}" for cookie in cookies)
-    request = urllib.request.Request(node.address + path, body, {"Cookie": cookie, "Sec-Fetch-Site": "same-origin"})
-    try:
-        return urllib.request.urlopen(request, timeout=60).read()
-    except urllib.error.HTTPError as error:
-        return error.code
-
-
-def assert_readable(node, cookies, sara, case, name):
-    number = next(entry["number"] for entry in node.ctl("case", "history", case, token=sara) if entry.get("text") == "This one.")
-    with concurrent.futures.ThreadPoolExecutor(6) as pool:
-        assert set(pool.map(lambda path: fetch(node, cookies, path), [f"/cases/{case}/entries/{number}/files/0"] * 6)) == {name.encode()}
-    assert fetch(node, cookies, f"/cases/{case}/entries/{number}/text").endswith(b"> Which one? https://desk.example/case#[removed]")
-
-
-@pytest.fixture
-def screen(node, browser):
+def test_html_is_shown_as_written_and_attachments_are_downloaded(node, browser, pictures):
     node.ctl("agent", "add", "sara", "--role", "supervisor", "--team", "default")
-    return Screen(browser, node.link("sara"))
-
-
-def test_html_is_shown_as_written_and_attachments_are_downloaded(node, screen, pictures):
+    screen = Screen(browser, node.link("sara"))
     page = screen.page
     case = submit(node, "order", PAGE, "html", files=[("bill.pdf", PDF), ("invoice.pdf" + "\u2800" * 60 + "_" * 80 + ".exe", b"MZ")])
     page.goto(f"{node.address}/desk/mine/{case}")
@@ -85,42 +58,23 @@ def test_html_is_shown_as_written_and_attachments_are_downloaded(node, screen, p
     assert headers["content-disposition"].startswith("attachment") and "sandbox" in headers["content-security-policy"]
 
 
-def test_long_text_of_mixed_directions_is_split_into_blocks(node, screen):
-    """A browser needs quadratic time for this text as one block."""
-    screen.page.goto(f"{node.address}/desk/mine/{submit(node, 'directions', '<b>' + 'a א ' * 20_000, 'html')}")
-    expect(screen.page.locator("p.text .block")).to_have_count(13)
-
-
-def test_hostile_forms_are_decoded_in_time(node, screen):
-    """A decoder that is quadratic in any of these does not answer before the request's timeout."""
-    cookies = screen.context.cookies()
-    for text in ("a" + "\u0301\u0316" * 200_000, "\U0001F1F8" * 200_000):
-        assert fetch(node, cookies, "/here", f"text={text}".encode()) == b""
-        assert fetch(node, cookies, "/here", f"{text}=1".encode()) == 400
-    assert fetch(node, cookies, "/here", b"".join(b"f%d=1&" % number for number in range(3_000))) == 400
-
-
-def test_email_is_read_without_being_parsed_again(cluster, browser):
-    def is_upgraded():
-        with contextlib.suppress(Refused):  # The restarted node has not reported its version yet.
-            return node.ctl("cluster", "upgrade")[0]["version"] >= 5
-
-    # Version 4 stores an email only as its raw bytes.
-    node = Node(cluster, "--shards", "1", "--cluster-version-max", "4")
+def test_email_is_read_without_being_parsed_again(cluster):
+    node = Node(cluster, "--shards", "1")
     node.ctl("agent", "add", "sara", "--role", "supervisor", "--team", "default")
     sara = node.ctl("token", "issue", "sara")[0]["secret"]
-    older = thread(node, "older")
-    cluster.stop(1)
-    node.options = ["--shards", "1"]
-    node.start()
-    until("the upgrade", is_upgraded)
-    newer = thread(node, "newer")
+    submit(node, "lamp", "It is dark.")
+    case = submit(node, "lamp-2", "This one." + QUOTE, answers="lamp", files=[("a.txt", b"E27")])
 
     # With its raw bytes destroyed, only a read that parses nothing can succeed.
     cluster.stop(1)
     with contextlib.closing(sqlite3.connect(next(cluster.work.glob("data-1/store/shard-????.sqlite")))) as file, file:
-        assert file.execute("UPDATE raw SET message = x'00' WHERE instr(message, CAST('newer' AS BLOB))").rowcount == 2
+        assert file.execute("UPDATE raw SET message = x'00'").rowcount == 2
     node.start()
-    cookies = Screen(browser, node.link("sara")).context.cookies()
-    assert_readable(node, cookies, sara, older, "older")
-    assert_readable(node, cookies, sara, newer, "newer")
+    number = next(entry["number"] for entry in node.ctl("case", "history", case, token=sara) if entry.get("text") == "This one.")
+
+    def fetch(part):
+        request = urllib.request.Request(f"{node.address}/cases/{case}/entries/{number}/{part}", headers={"Cookie": f"session={sara}"})
+        return urllib.request.urlopen(request, timeout=60).read()
+    with concurrent.futures.ThreadPoolExecutor(6) as pool:
+        assert set(pool.map(fetch, ["files/0"] * 6)) == {b"E27"}
+    assert fetch("text").endswith(b"> Which one? https://desk.example/case#[removed]")

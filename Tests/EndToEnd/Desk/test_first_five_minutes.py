@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from cluster import ROOT, until
 from mailsystem import IMAP, PASSWORD, SMTP, letter, text
-from stage import Screen
+from stage import HOLD_REPLIES, Screen
 
 CLICKS_MAX = 6
 ANSWER = "Hello Ann,\n\nSorry about that! A red FIBRE light means that no signal arrives. Could you check the yellow cable at both ends?"
@@ -22,14 +22,17 @@ class Newcomer(Screen):
         self.clicks, self.pressed = [], set()
         self.context.expose_function("clicked", lambda: self.clicks.append(1))
         self.context.add_init_script("addEventListener('pointerdown', () => clicked(), true)")
+        self.context.add_init_script(HOLD_REPLIES)
         self.page = self.context.new_page()
         self.page.on("pageerror", lambda error: Screen.faults.append(str(error)))
         self.page.goto(re.search(r"desk: (\S+)", node.cluster.log(1))[1])
+        self.settle()
 
     def click(self, words, where="body"):
         self.pressed.add(words)
         self.page.locator(where).locator("a:visible, button:visible").filter(has=self.page.get_by_text(words, exact=True)).or_(
             self.page.locator(where).locator(f"a:visible:text-is('{words}'), button:visible:text-is('{words}')")).first.click()
+        self.settle()
 
     def fill(self, **values):
         for name, value in values.items():
@@ -77,6 +80,7 @@ def answer_a_sample(mia, pictures):
     email = mia.page.frame_locator("iframe").locator("body")
     expect(email).to_contain_text("Mia at Tallvik Fibre")
     expect(email).to_contain_text("check the yellow cable")
+    expect(email.get_by_role("link", name="Yes, this solved it")).to_have_css("background-color", "rgb(34, 87, 196)")
     mia.click("Back to the case")
     expect(mia.page.locator("#problems:visible")).to_have_count(0)
 

@@ -21,17 +21,19 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
         page.route(pattern, lambda route: held.append(route))
 
         def release():
-            until(f"the browser requests {pattern}", lambda: page.wait_for_timeout(10) or held)
+            # Playwright hands requests over only during a call to the browser.
+            until(f"the browser requests {pattern}", lambda: page.context.cookies() and held)
             held[0].continue_()
             page.unroute(pattern)
         return release
 
     keys.type("gu")
     expect(page.locator("#cases h2")).to_have_text("Unassigned")
+    eva.settle()
     first, second, third = [row.get_attribute("id")[5:] for row in page.locator("#cases li[id]").all()[:3]]
     keys.type("j")
     keys.press("Enter")
-    expect(page.locator("main:focus #title")).to_contain_text("Broadband")
+    eva.see("Broadband", "main:focus #title")
     # Keys that are pressed while the next case loads are meant for that case.
     release = holding(f"**/{second}?only=case")
     keys.type("j2rSorry, a test.")
@@ -65,7 +67,7 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
     expect(chosen).to_have_text("Search for “Åkesson”")
     keys.press("Enter")
     expect(page.locator("#hits li b")).to_have_text(["Ny adress från fredag"])
-    page.wait_for_load_state()
+    eva.settle()
 
     # A key also waits for a page that is loaded anew.
     release = holding("**/board")

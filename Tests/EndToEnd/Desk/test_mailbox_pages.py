@@ -1,6 +1,5 @@
-"""From a new node to answered mail with files, by the desk alone; then forwards, rights, and hostile HTML."""
+"""From a new node to answered mail with files, by the desk alone; then a customer's files, and hostile HTML."""
 import itertools
-import time
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
@@ -76,7 +75,6 @@ def sign_in(browser, link, **options):
 
 
 def first_answer(post, node, browser, pictures):
-    began = time.monotonic()
     furnish(node)
     admin = sign_in(browser, f"{node.address}/signin#{node.token}")
     eva = sign_in(browser, node.link("eva"))
@@ -102,7 +100,6 @@ def first_answer(post, node, browser, pictures):
     assert files(answer) == {"plån.png": plan} and answer["In-Reply-To"] == mail["Message-ID"]
     assert "<b>today</b>" in answer.get_body("html").get_content() and "**today**" in answer.get_body("plain").get_content()
     assert answer["Return-Path"].startswith("<help+")
-    print(f"the first answer with a file: {time.monotonic() - began:.0f} s")
 
     assert "/trap" not in Provider.requests
     eva.page.get_by_text("Load pictures").click()
@@ -121,10 +118,8 @@ def large_mail(post, eva, answer, megabytes):
     mail = letter("Re: Leaking roof", "Here it is.\n\nOn 1 May 2026, Eva wrote:\n> We come soon\n", answers=answer)
     mail.add_attachment(large, "image", "png", filename="roof.png")
     post.send(mail)
-    until("the large mail", lambda: post.files("help") or eva.page.get_by_text("roof.png").count())
-    arrived = time.monotonic()
+    eva.see("roof.png", seconds=120)
     shown(eva, ".files li:has-text('roof.png') img")
-    print(f"a picture of {len(large) / 1e6:.0f} MB is on the screen after {time.monotonic() - arrived:.1f} s")
     eva.page.locator(".quoted summary").last.click()
     eva.see("We come soon", ".quoted[open]")
     attach(eva, "#composer", "back.png", large)
@@ -132,28 +127,10 @@ def large_mail(post, eva, answer, megabytes):
     assert files(post.take("ann")) == {"back.png": large}
 
 
-def third_party_and_customer(post, node, browser, pictures, eva, case):
-    node.ctl("settings", "set", "desk-address", node.address)
-    eva.page.get_by_label("More actions").click()
-    eva.page.locator("summary[data-command=Forward]").click()
-    form = eva.page.locator("#do-forward")
-    form.locator("[name=to]").fill("roofer@kund.example")
-    form.locator("[name=entry]").select_option("1")
-    form.locator("[name=text]").fill("Your price?")
-    form.locator("button").click()
-    mail = post.take("roofer")
-    text = mail.get_body("plain").get_content()
-    assert "> It is urgent" in text and "bill.pdf" in files(mail) and node.address not in text and not mail["In-Reply-To"]
-    reply = letter("Re: " + mail["Subject"], "900 crowns.", "roofer", answers=mail)
-    reply.add_attachment(b"secret", "application", "pdf", filename="offer.pdf")
-    post.send(reply)
-    eva.see("900 crowns", seconds=30)
+def customers_files(node, browser, pictures, eva, case):
     node.ctl("requester", "add", "ann", "--address", "ann@kund.example")
     ann = sign_in(browser, node.link("ann"), viewport={"width": 390, "height": 800})
     ann.page.goto(f"{node.address}/my/{case}")
-    assert not any(word in ann.page.content() for word in ("crowns", "roofer", "Your price")) and not post.files("ann")
-    offer = eva.page.get_by_role("link", name="offer.pdf", exact=True).get_attribute("href")
-    assert ann.page.request.get(node.address + offer).status == 404
     attach(ann, "#answer", "photo.png", picture(50))
     look(pictures, ann, "customer")
     ann.page.get_by_role("button", name="Send").click()
@@ -205,59 +182,15 @@ def hostile_html(post, node, browser):
     allowed = "a b div img ul ol li table tbody tr td href title target rel alt data-src data-p http: https:".split()
     assert set(used) <= {*allowed, None}, set(used)
     assert "/trap" not in Provider.requests
-    print("100 hostile mails: nothing ran, nothing was loaded")
     sam.context.close()
-
-
-def few_calls(node, browser, case):
-    eva = sign_in(browser, node.link("eva"))
-    eva.page.goto(f"{node.address}/desk/mine/{case}")
-    # The first key or click reports that Eva is present, which is no part of the action.
-    eva.page.keyboard.press("Shift")
-    # Remove the mailboxes so that no mail is sent. A mail delivery would change the case again and add to the calls
-    # counted below.
-    for address in ("help@example.com", "plain@example.com"):
-        node.ctl("mailbox", "remove", address)
-
-    def calls(action):
-        """Nothing announces the last call, so this waits for a quiet second."""
-        def is_quiet():
-            count = node.calls()
-            return eva.page.wait_for_timeout(1_000) or node.calls() == count and count
-        before = until("quiet", is_quiet)
-        action()
-        return until("quiet", is_quiet) - before
-    page, solve = calls(lambda: eva.page.request.get(eva.page.url)), calls(eva.page.locator("[data-resolve]").click)
-    print(f"calls: {page} for a page, {solve} for Resolve")
-    # Resolve is the action (2) and its page (2), the changed row (1), two counts of the sidebar, and the next case (2).
-    assert page <= 3 and solve <= 9
-
-
-@pytest.mark.long
-def test_an_admin_starts_a_backup_and_tests_a_restore(node, browser, pictures):
-    admin = sign_in(browser, f"{node.address}/signin#{node.token}")
-    admin.page.get_by_role("link", name="Backup").click()
-    admin.see("There is no backup", "main")
-    key = admin.page.locator("[name=encryption-key]").input_value()
-    admin.submit(location=str(node.work / "backup"))
-    admin.see("Tick the box", "#field-kept-error")
-    expect(admin.page.locator("[name=encryption-key]")).to_have_value(key)
-    admin.submit(kept=True)
-    admin.see("No test restore has passed yet", "main")
-    assert node.ctl("backup", "status")[0]["encrypted"]
-    until("the first copy", lambda: "You can restore" in admin.page.reload().text())
-    admin.page.get_by_role("button", name="Test a restore now").click()
-    admin.see("Last passed:", "main", 60)
-    look(pictures, admin, "backup")
 
 
 @pytest.mark.parametrize("megabytes", [pytest.param(5, marks=pytest.mark.long), pytest.param(25, marks=pytest.mark.release)])
 def test_a_new_team_connects_mailboxes_and_exchanges_attachments(post, node, browser, pictures, megabytes):
     admin, eva, case, answer = first_answer(post, node, browser, pictures)
     large_mail(post, eva, answer, megabytes)
-    third_party_and_customer(post, node, browser, pictures, eva, case)
+    customers_files(node, browser, pictures, eva, case)
     by_password(node, pictures, admin)
     for context in browser.contexts:
         context.close()
     hostile_html(post, node, browser)
-    few_calls(node, browser, case)

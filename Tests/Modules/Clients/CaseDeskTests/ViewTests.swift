@@ -5,7 +5,7 @@ import Translations
 
 @testable import CaseDesk
 
-/// `test_lists.py` compares `CaseFilter.matches` with a real cluster.
+/// `CaseListTests` compares `CaseFilter.matches` with a real cluster.
 @Suite struct ViewTests {
     @Test(arguments: [
         "mine", "waiting", "solved", "all-solved", "due", "help", "bin", "queue.support",
