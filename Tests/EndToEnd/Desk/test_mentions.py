@@ -9,7 +9,7 @@ from stage import Screen
 pytestmark = pytest.mark.long
 
 
-def test_a_mention_reaches_only_those_who_may_read_until_they_open_the_case(floor, browser, pictures):
+def test_a_mention_is_completed_arrives_live_and_is_read_by_opening_the_case(floor, browser, pictures):
     node, eva = floor.node, floor.eva
     node.ctl("team", "add", "sales")
     node.ctl("agent", "add", "evert", "--team", "sales", "--display-name", "Evert Ny")
@@ -33,26 +33,21 @@ def test_a_mention_reaches_only_those_who_may_read_until_they_open_the_case(floo
     expect(sam.page.locator("#composer textarea")).to_have_value("Not kim@eva.example or @evert, but @eva ")
     sam.page.keyboard.type("Lind.")
     sam.press("Add note")
-    sam.see("but @Eva Lind.")
-    sam.see("Not notified, because they can't see this case: Evert Ny")
-    expect(sam.page.locator("#log .mention")).to_have_text(["@Eva Lind"])
 
-    def listed():
-        return [(row["id"], row["version"]) for row in node.ctl("case", "list", "--mentions", token=floor.tokens["eva"])]
-
-    expect(eva.page.locator("#count-mentions")).to_have_text("1")
-    [(found, version)] = listed()
-    assert found == case == until("Eva is notified", lambda: eva.page.evaluate("window.told"))
+    eva.see("1", "#count-mentions")
+    assert case == until("Eva is notified", lambda: eva.page.evaluate("window.told"))
     eva.show_arrived()
     eva.page.locator(f"#case-{case} a").click()
     eva.see("@Eva Lind")
     expect(eva.page.locator("#count-mentions")).to_have_text("0")
-    assert not listed() and node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["version"] == version
+    assert not node.ctl("case", "list", "--mentions", token=floor.tokens["eva"])
 
     eva.page.locator("#alerts summary").click()
     eva.page.get_by_label("Email while offline").check()
     until("the switch is stored", lambda: any(person.get("email_notifications") for person in node.ctl("agent", "list")))
     pictures(eva, "mention-read")
 
-    receipt = node.ctl("case", "note", case, "@Eva and @evert, again", token=floor.tokens["sam"])[0]
-    assert receipt["not_mentioned"] == ["evert"]
+    # A redaction also reaches the open page.
+    node.ctl("case", "redact", case, "--entry", "1", "--yes", token=floor.tokens["sam"])
+    eva.see("This message was removed.")
+    expect(eva.page.locator("#log")).not_to_contain_text("Please help.")

@@ -1,7 +1,7 @@
 """Every page that a link leads to, and every email, in a made-up language.
 
 The language is the English text in Greek letters, and all content is in Cyrillic ones. So a Latin word is a text that no catalogue
-can translate.
+can translate. A process loads its languages once, so this needs a node of its own.
 """
 
 import collections
@@ -154,11 +154,10 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
     assert len(paths) > 35, "links are missing"
     for kind in ("/customers/[^/]+$", "/customers/.+/merge", "/customers/.+/erase", "/merge/.+with=", "/redact/", "/find", "/settings/fields/."):
         assert any(re.match(kind, path) for path in paths), f"no link leads to {kind}: {paths}"
+    every_email_is_translated(node, visitor, company)
 
 
-@pytest.mark.long
-def test_every_email_is_translated(node, browser, company):
-    visitor = browser.new_context(locale="el").new_page()
+def every_email_is_translated(node, visitor, company):
     for path, address in (("/signin", "mia@example.com"), ("/my/signin", "new@kund.example")):
         visitor.goto(node.address + path)
         visitor.locator("[name=email]").fill(address)

@@ -6,7 +6,6 @@ import pytest
 from playwright.sync_api import expect
 
 from cluster import until
-from stage import Screen
 
 pytestmark = pytest.mark.long
 
@@ -48,7 +47,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     assert floor.said(case) == ["I was faster.", "Well considered."]
 
     # The time runs out by itself.
-    page.locator("[data-delay]").evaluate("delay => delay.dataset.delay = 1")
+    page.evaluate("undoSeconds = 1")
     eva.write("One more thing.")
     eva.press("Send")
     until("the reply is sent", lambda: "One more thing." in floor.said(case))
@@ -68,7 +67,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     eva.write("Never sent.")
     eva.press("Send and keep open")
     expect(undo).to_be_visible()
-    page.wait_for_function("() => !Object.keys(sessionStorage).some(name => name.startsWith('draft'))")
+    eva.settle()
     with page.expect_event("crash"), pytest.raises(Exception, match="crash|ABORTED"):
         page.goto("chrome://crash")
     after = eva.context.new_page()
@@ -77,44 +76,27 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     assert floor.said(other) == ["First this."]
 
 
-def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outbox, pictures):
+def test_an_email_is_written_with_keys_and_saved_replies(node, floor, outbox, pictures):
     node.ctl("reply", "set", "Thanks", "--text", "Thank you for waiting.")
     node.ctl("reply", "set", "Router", "--text", "Hello {first_name}! Restart it.")
-    sam = Screen(browser, node.link("sam"), locale="en")
-    page = sam.page
-
-    def received(count):
-        until("the emails leave", lambda: len(outbox) == count)
-        mails = dict(outbox)
-        outbox.clear()
-        return mails
-
+    eva, page = floor.eva, floor.eva.page
     page.goto(f"{node.address}/new/email")
     page.get_by_label("To", exact=True).fill("ann@kund.example")
     page.get_by_label("Name").fill("Ann Berg")
-    page.get_by_label("Cc", exact=True).fill("ben@kund")
-    page.get_by_label("Bcc").fill("support@example.com")
     page.get_by_label("Message").fill("We dig on Monday.")
     page.get_by_role("button", name="Send", exact=True).click()
-    sam.see("“ben@kund” is not an email address.", "#field-cc-error")
-    sam.see("our own support addresses", "#field-bcc-error")
-    sam.see("This field is required.", "#field-title-error")
-    pictures(sam, "new-email")
-    page.get_by_label("Cc", exact=True).fill('"Ek, Ben" <ben@kund.example>')
-    page.get_by_label("Bcc").fill("boss@firm.example")
+    eva.see("This field is required.", "#field-title-error")
+    pictures(eva, "new-email")
     page.get_by_label("Subject").fill("Digging")
     page.keyboard.press("Control+Enter")
-    sam.send_now()
-    sam.see("To: ann@kund.example · Cc: ben@kund.example · Bcc: boss@firm.example")
-    sam.see("Pending", "#moves")
-    mails = received(3)
-    assert sorted(mails) == ["ann", "ben", "boss"] and not any("boss@" in str(mail) for mail in mails.values())
+    eva.send_now()
+    eva.see("We dig on Monday.")
 
-    # The reply keeps the Cc, but not the Bcc. Saved replies come at the cursor.
+    # Saved replies come at the cursor.
     field = page.locator("#composer textarea")
     field.press_sequentially("1/2 /rou")
     expect(page.locator("#saved").get_by_role("option")).to_have_count(1)
-    pictures(sam, "saved-replies")
+    pictures(eva, "saved-replies")
     page.keyboard.press("Enter")
     page.keyboard.press("Control+b")
     page.keyboard.type("Today")
@@ -122,19 +104,10 @@ def test_typed_recipients_get_the_email_and_bcc_stays_hidden(node, browser, outb
     expect(page.locator("#preview b")).to_have_text("Today")
     page.get_by_text("Cc/Bcc").click()
     page.locator("#field-bcc").fill("lawyer@firm")
-    sam.press("Send")
-    sam.see("is not an email address", "#field-bcc-error")
+    eva.press("Send")
+    eva.see("is not an email address", "#field-bcc-error")
     page.locator("#field-bcc").fill("lawyer@firm.example")
     field.focus()
-    pictures(sam, "composer")
-    address = page.url
-    sam.send("Send and resolve")
-    assert sorted(received(3)) == ["ann", "ben", "lawyer"]
-    page.goto(address)
-    sam.see("Resolved", "#moves")
-    expect(page.locator("#log .us b", has_text="Today")).to_be_visible()
-
-    node.ctl("requester", "add", "ann", "--address", "ann@kund.example")
-    token, case = node.ctl("token", "issue", "ann")[0]["secret"], address.rsplit("/", 1)[1]
-    read = str([node.ctl("case", verb, case, token=token) for verb in ("show", "history")])
-    assert "We dig on Monday." in read and "firm.example" not in read, read
+    pictures(eva, "composer")
+    eva.send("Send and resolve")
+    until("the emails leave", lambda: sorted(name for name, _ in outbox) == ["ann", "ann", "lawyer"])

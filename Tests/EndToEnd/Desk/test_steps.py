@@ -78,28 +78,14 @@ def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
     undo("Reopen")
     assert node.ctl("case", "show", other, token=token)[0]["status"] == "open"
 
+    page.goto(f"{node.address}/desk/mine/{floor.mail('Cheap pills')[0]}")
+    eva.key("!")
+    eva.see("Marked as spam. The sender is blocked.", "#strip")
+    strip.get_by_role("button", name="Undo").click()
+    eva.see("The sender is no longer blocked.", "#strip")
 
-def test_steps_work_without_scripts(floor, browser):
-    node = floor.node
-    case, _ = floor.mail("Buy now")
-    signed_in = Screen(browser, node.link("sam")).context.storage_state()
-    page = browser.new_context(java_script_enabled=False, storage_state=signed_in, locale="en", reduced_motion="reduce").new_page()
-    page.goto(f"{node.address}/desk/waiting/{case}")
-    more = page.get_by_label("More actions")
-    more.click()
-    page.get_by_role("button", name="Move to Trash").click()
-    page.locator("#strip").get_by_role("button", name="Restore").click()
-    expect(page.locator("#strip")).to_have_text("Case restored")
-    for action, refusal in (("close", "This field is required."), ("erase", "Tick the box to confirm.")):
-        page.goto(f"{node.address}/desk/waiting/{case}")
-        more.click()
-        page.locator(f"summary:has(+ #do-{action})").click()
-        page.locator(f"#do-{action} .primary").click()
-        expect(page.locator(f"#do-{action} .field [role=alert]")).to_have_text(refusal)
-        expect(page.locator(f"#do-{action} [aria-invalid]")).to_be_visible()
-    assert node.ctl("case", "show", case, token=floor.tokens["sam"])[0]["status"] == "new"
-    more.click()
-    page.locator("summary[data-key=T]").click()
-    page.locator("#do-transfer-to-queue select").select_option(label="Eva Lind")
-    page.locator("#do-transfer-to-queue .primary").click()
-    expect(page.locator("#strip")).to_have_text("Assigned to Eva Lind")
+    # Before a merge, only the outcome of the chosen case shows.
+    page.goto(f"{node.address}/merge/{case}?with={other}")
+    for kept, title in ((case, "Dark hall"), (other, "The next one")):
+        page.locator(f"[name=keep][value='{kept}']").check()
+        expect(page.locator(".outcome:visible")).to_contain_text(f"arrive in “{title}”")

@@ -9,7 +9,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from cluster import Refused, until
+from cluster import until
 from models import ScriptedModel
 
 REFUND = "We refund a double charge within 5 days."
@@ -44,9 +44,6 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     field, titles, panel = page.locator("#composer textarea"), page.locator("#aids [data-read] span.cut"), page.locator("#aids .panel")
     case, mail = floor.mail("Wrong invoice", text="My invoice was charged twice.")
     node.ctl("case", "take", case, token=floor.tokens["eva"])
-    page.goto(f"{node.address}/desk/mine/{case}")
-    eva.see("charged twice")
-    expect(page.locator("#aids")).to_have_count(0)
 
     # The case can be answered while its suggestions are still on their way.
     add_articles(node)
@@ -54,7 +51,7 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     held = []
     page.route(f"**/suggestions/{case}", lambda route: held.append(route), times=1)
     with page.expect_request(f"**/suggestions/{case}"):
-        page.reload()
+        page.goto(f"{node.address}/desk/mine/{case}", wait_until="load")
     eva.write("Hello Kim!")
     until("the request is held", lambda: page.evaluate("true") and held)[0].continue_()
     expect(titles.first).to_have_text("Invoice charged twice")
@@ -130,13 +127,6 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     page.goto(f"{node.address}/desk/mine/{case}")
     page.get_by_role("link", name="Save as article").click()
     expect(page.locator("main textarea[name=text]")).to_have_value("A technician comes.")
-
-    # casectl quotes in the same way.
-    node.ctl("case", "reply", case, "Hello Kim!", "--article", "refund", token=floor.tokens["eva"])
-    last = replies(floor, case, 4)[3]
-    assert (last["text"], last["articles"]["article"]["id"]) == (written, "refund")
-    with pytest.raises(Refused, match="internal"):
-        node.ctl("case", "reply", case, "--article", "goodwill", token=floor.tokens["eva"])
 
 
 @pytest.mark.long

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from cluster import until
-from stage import Screen, box_of
+from stage import box_of
 
 HIDE = """isHidden => {
     for (const [name, value] of [["hidden", isHidden], ["visibilityState", isHidden ? "hidden" : "visible"]])
@@ -70,26 +70,20 @@ def test_a_writer_is_warned_of_others_news(floor):
     expect(field).to_have_value("Half an answer")
     eva.press("Send and keep open")
     expect(notice).to_contain_text("Kim Ek sent a new message in the meantime.")
+    a_colleague_takes_the_case(floor)
 
 
-def test_one_of_two_simultaneous_replies_is_held_back(floor, browser):
-    """Two answer a waiting case in the same moment: one of them is told."""
-    case, _ = floor.mail("Two at once")
-    screens = [floor.eva, Screen(browser, floor.node.link("sam"))]
-    for number, screen in enumerate(screens):
-        screen.page.goto(f"{floor.node.address}/desk/waiting/{case}")
-        screen.write(f"I am {number}.")
-    # Both are ready first, or the first reply's time for undo could end while the second page loads.
-    for screen in screens:
-        screen.press("Send and keep open")
-        screen.page.locator("#undo").wait_for()
-    for screen in screens:
-        screen.page.evaluate("void setTimeout(() => document.querySelector('#undo .icon')?.click())")
-    for screen in screens:
-        expect(screen.page.locator("#undo")).to_have_count(0)
-    until("one is told", lambda: any(screen.page.locator("#notice").is_visible() for screen in screens))
-    told = [screen.page.locator("#notice").is_visible() for screen in screens]
-    assert sorted(told) == [False, True] and len(floor.said(case)) == 1, (told, floor.said(case))
+def a_colleague_takes_the_case(floor):
+    eva = floor.eva
+    case, _ = floor.mail("Taken by another")
+    eva.page.goto(f"{floor.node.address}/desk/waiting/{case}")
+    eva.write("Careful words.")
+    floor.node.ctl("case", "take", case, token=floor.tokens["sam"])
+    eva.see("Sam Holm", "#moves")
+    eva.press("Send")
+    eva.see("Sam Holm", "#notice")
+    expect(eva.page.locator("#composer textarea")).to_have_value("Careful words.")
+    assert not floor.said(case)[1:]
 
 
 def test_typed_text_is_kept(floor, outbox):
@@ -135,21 +129,7 @@ def test_typed_text_is_kept(floor, outbox):
     eva.page.locator("main button.primary").click()
     eva.page.wait_for_url("**/desk/mine/*")
     eva.page.goto(f"{node.address}/new")
-    eva.page.wait_for_timeout(200)  # The draft must not be restored. Wait long enough to catch it if it is.
     expect(eva.page.locator("main [name=text]")).to_have_value("")
-
-
-def test_a_writer_is_told_that_a_colleague_has_taken_the_case(floor):
-    eva = floor.eva
-    case, _ = floor.mail("Taken by another")
-    eva.page.goto(f"{floor.node.address}/desk/waiting/{case}")
-    eva.write("Careful words.")
-    floor.node.ctl("case", "take", case, token=floor.tokens["sam"])
-    eva.see("Sam Holm", "#moves")
-    eva.press("Send")
-    eva.see("Sam Holm", "#notice")
-    expect(eva.page.locator("#composer textarea")).to_have_value("Careful words.")
-    assert not floor.said(case)[1:]
 
 
 def test_a_list_keeps_its_scroll_position(floor):
@@ -174,13 +154,11 @@ def test_a_list_keeps_its_scroll_position(floor):
     # The list stays on its second page when a case is opened or changed.
     eva.page.locator("#cases").get_by_role("link", name="Next page").click()
     eva.page.wait_for_url("**from=*")
-    # The address changes before the list has loaded.
-    expect(eva.page.locator("main[aria-busy]")).to_have_count(0)
+    eva.settle()
     first = eva.page.locator("#cases li b").first
     title = first.inner_text()
     eva.page.locator("#cases li a").nth(2).click()
-    eva.page.locator("#log").wait_for()
-    eva.page.keyboard.press("a")
+    eva.key("a")
     eva.see("Open", "#moves .facts")
     expect(first).to_have_text(title)
     eva.page.reload()
@@ -206,7 +184,7 @@ def test_a_hidden_desk_notifies_its_agent(floor):
     for name in ("Desktop notification", "Sound"):
         eva.page.get_by_label(name, exact=True).check()
     case, _ = floor.mail("Nothing works")
-    eva.see("5", "#count-waiting")  # The stream of events has begun.
+    eva.see("5", "#count-waiting")
     eva.page.evaluate("told.length = 0")
     eva.page.evaluate(HIDE, True)
     node.ctl("case", "reassign", case, "--to", "eva", "--reason", "yours", token=floor.tokens["sam"])

@@ -6,7 +6,6 @@ import re
 import signal
 import ssl
 import subprocess
-import time
 
 import pytest
 
@@ -62,8 +61,7 @@ def test_no_request_fails_after_a_drain_a_stop_or_a_kill(rig, name):
     call(rig, "intake", "mail", "large.eml", "--timeout", "60s")
     rig.ctl("admin", "node", "drain", "1")
     if name == "haproxy":
-        time.sleep(3)  # The time that the page promises.
-        assert answering() == {2, 3}
+        until("the balancer avoids the drained node", lambda: answering() == {2, 3})
     rig.stop(1)
     assert answering() == {2, 3}
     rig.restart(1)

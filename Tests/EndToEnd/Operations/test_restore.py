@@ -17,7 +17,6 @@ from cluster import NODES, until
 from mailsystem import PASSWORD, SERVERS, letter
 
 WRITERS = 64
-LAG_SECONDS_MAX = 10
 # The tolerance for comparing times. The cluster's timestamps are whole milliseconds and follow the median of the nodes'
 # clocks.
 CLOCK_SECONDS = 0.02
@@ -141,8 +140,8 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
         until("the late mails have left the inbox", lambda: len(post.files("help", "Cases")) == 5)
         late = titled(cluster, "Late")[0]["id"]
         case(cluster, "erase", titled(cluster, "Late and private")[0]["id"], "--reason", "asked for")
-        last = time.time()
-        until("the backup has had its time", lambda: time.time() > last + LAG_SECONDS_MAX)
+        last = stamp(time.time() + 1)
+        until("the backup has the erasure", lambda: cluster.ctl("admin", "backup", "status")[0]["restorable_until"] > last)
     finally:
         done.set()
     for writer in writers:

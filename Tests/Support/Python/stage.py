@@ -1,5 +1,6 @@
 """A node, and people's browsers, for the desk's tests."""
 
+import functools
 import pathlib
 import signal
 import tempfile
@@ -9,6 +10,30 @@ import urllib.request
 from playwright.sync_api import expect
 
 from cluster import DESK, OPERATIONS, until
+
+# See the desk's pending.js. A page without the desk's script has settled when it has loaded.
+IS_SETTLED = """() => document.readyState === "complete"
+  && (document.documentElement.dataset.pending === "0" || !document.querySelector("script[src$='/desk.js']"))"""
+# A reply waits until the test sends or undoes it, so that no test races the countdown. A test of the countdown sets `undoSeconds`.
+HOLD_REPLIES = """addEventListener("submit", ({ target }) =>
+  target.querySelector("[data-delay]")?.setAttribute("data-delay", window.undoSeconds ?? 600), true)"""
+
+
+def settle(page):
+    """Waits until the page's script has run, its stream has begun, and no request, update or draft is on its way."""
+    page.wait_for_function(IS_SETTLED)
+
+
+def settle_after_loads(page):
+    """Makes goto, reload and go_back wait until the page has settled. A test that holds a request back passes `wait_until`."""
+    def load(navigate, *address, **options):
+        response = navigate(*address, **options)
+        if "wait_until" not in options:
+            settle(page)
+        return response
+
+    for name in ("goto", "reload", "go_back"):
+        setattr(page, name, functools.partial(load, getattr(page, name)))
 
 
 def box_of(part):
@@ -53,16 +78,29 @@ class Screen:
     def __init__(self, browser, link, **options):
         self.context = browser.new_context(reduced_motion="reduce", **options)
         self.context.set_default_timeout(30_000)
+        self.context.add_init_script(HOLD_REPLIES)
         self.page = self.context.new_page()
+        settle_after_loads(self.page)
         self.page.on("pageerror", lambda error: Screen.faults.append(str(error)))
         self.page.goto(link)
         self.page.locator("button.primary").click()
         self.page.wait_for_url(lambda address: "signin" not in address)
+        self.settle()
+
+    def settle(self):
+        settle(self.page)
+
+    def key(self, *keys):
+        """Presses each key on a settled page, and waits for its effect."""
+        for key in keys:
+            self.settle()
+            self.page.keyboard.press(key)
+        self.settle()
 
     def see(self, words, where="#log", seconds=20):
-        """Waits for the words, and then for their page's scripts, so that the next key or click reaches them."""
+        """Waits for the words, and then until their page has settled, so that the next key or click reaches it."""
         expect(self.page.locator(where)).to_contain_text(words, timeout=seconds * 1_000)
-        self.page.wait_for_load_state()
+        self.settle()
 
     def show_arrived(self):
         """Presses the button for new cases, if it is there. One step in the page, because an update can hide the button."""
@@ -81,6 +119,7 @@ class Screen:
             field.select_option(value) if isinstance(value, list) else field.set_checked(value) if isinstance(value, bool) else field.fill(value)
         with self.page.expect_navigation():
             form.locator("button.primary").click()
+        self.settle()
 
     def invite(self, name, role="agent"):
         """The admin adds somebody without an email address. Returns the sign-in link that is shown."""
@@ -103,6 +142,7 @@ class Screen:
     def send_now(self):
         self.page.locator("#undo").get_by_role("button", name="Send now").click()
         expect(self.page.locator("#undo")).to_have_count(0, timeout=30_000)
+        self.settle()
 
 
 class Floor:

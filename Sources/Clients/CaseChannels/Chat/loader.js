@@ -63,7 +63,9 @@ function draw() {
     try {
       if (isActive) localStorage[mark] = isOpen ? "open" : "closed";
       else if (isActive === false) delete localStorage[mark];
-    } catch {}
+    } catch {
+      // The site may forbid storage. The chat then works within one page.
+    }
   }
 
   // A frame that the browser refuses, or that no node serves, loads too. It only never reports.
@@ -109,7 +111,9 @@ function draw() {
     // On a phone the frame would cover the page that the visitor asked for.
     isOpen = localStorage[mark] === "open" && !matchMedia(phone).matches;
     if (localStorage[mark]) load(5);
-  } catch {}
+  } catch {
+    // Without storage, there is no chat to resume.
+  }
   show();
 }
 

@@ -1,5 +1,6 @@
 // Keeps the editor's preview in step with its text. The node renders it, as it does for customers.
 import { forget } from "../Frame/drafts.js";
+import { fetchWhole } from "../Frame/pending.js";
 
 const previewMilliseconds = 250;
 const preview = document.querySelector("[data-preview]");
@@ -8,8 +9,8 @@ let timer, asked = 0;
 async function render(text) {
   const own = ++asked;
   try {
-    const answer = await fetch(preview.dataset.preview, { method: "POST", body: new URLSearchParams({ text }) });
-    const page = new DOMParser().parseFromString(await answer.text(), "text/html"), prose = page.querySelector(".prose");
+    const answer = await fetchWhole(preview.dataset.preview, { method: "POST", body: new URLSearchParams({ text }) });
+    const page = new DOMParser().parseFromString(answer.text, "text/html"), prose = page.querySelector(".prose");
     if (own === asked && answer.ok && prose) preview.querySelector(".prose").replaceWith(prose);
   } catch {
     // The node is unreachable. The next key asks again.

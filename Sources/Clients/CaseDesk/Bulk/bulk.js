@@ -7,6 +7,7 @@ import { say } from "../Frame/regions.js";
 import { untilAnswered } from "../Frame/sending.js";
 import { store } from "../Frame/storage.js";
 import { selected, unselect } from "./selection.js";
+import { fetchWhole } from "../Frame/pending.js";
 
 const casesPerRequest = 24;
 const { unanswered } = document.documentElement.dataset;
@@ -25,7 +26,7 @@ function complain(text) {
 async function post(path, body) {
   const result = await untilAnswered(async () => {
     if (isStopped) return;
-    const answer = await fetch(path, { method: "POST", body });
+    const answer = await fetchWhole(path, { method: "POST", body });
     if (answer.status === 429) throw new Error("too many requests");
     return answer;
   }, () => complain(unanswered));

@@ -2,6 +2,7 @@
 // `Completion` and `MentionRoutes`.
 //
 // No customer is chosen until the user goes to it, so Enter and Tab never replace a typed address with a similar one.
+import { fetchWhole } from "../Frame/pending.js";
 
 const waitMilliseconds = 150, lettersMin = 2, lettersMax = 80;
 let timer, asking;
@@ -40,8 +41,8 @@ async function ask(field) {
   if (!source) return close();
   try {
     const { signal } = asking = new AbortController();
-    const answer = await fetch(source, { signal });
-    const markup = answer.ok && !answer.redirected ? await answer.text() : "";
+    const answer = await fetchWhole(source, { signal });
+    const markup = answer.ok && !answer.redirected ? answer.text : "";
     close();
     if (!markup || field !== document.activeElement) return;
     field.insertAdjacentHTML("afterend", markup);

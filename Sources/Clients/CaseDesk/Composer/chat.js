@@ -2,6 +2,7 @@
 import { composer } from "../Frame/drafts.js";
 import { filesOf } from "../Frame/files.js";
 import { chatOf, opened } from "../Frame/regions.js";
+import { fetchWhole } from "../Frame/pending.js";
 
 // The sender of a typing hint repeats it, and its receiver shows it a little longer.
 const hintMilliseconds = 3000, typingMilliseconds = 5000;
@@ -23,7 +24,7 @@ document.addEventListener("input", ({ target }) => {
   if (!isLine(target) || !target.value || hinted.id === id && at - hinted.at < hintMilliseconds) return;
   hinted = { id, at };
   // A hint may be lost.
-  fetch(`/cases/${id}/typing`, { method: "POST", body: new URLSearchParams() }).catch(() => {});
+  fetchWhole(`/cases/${id}/typing`, { method: "POST", body: new URLSearchParams() }).catch(() => {});
 });
 document.addEventListener("submit", () => { hinted = {}; }, true);
 

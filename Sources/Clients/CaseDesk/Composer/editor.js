@@ -5,6 +5,7 @@ import { composer, isBegun } from "../Frame/drafts.js";
 import { filesOf } from "../Frame/files.js";
 import { chatOf, say } from "../Frame/regions.js";
 import { addSteps, labelsOf } from "./macros.js";
+import { fetchWhole } from "../Frame/pending.js";
 
 const previewMilliseconds = 250;
 // The number of characters of a saved reply that its line in the list has.
@@ -131,8 +132,8 @@ function preview(form) {
   if (kind?.value === "note" || form.matches(".is-note") || !/\*\*|\]\(|^(-|\d+\.) /m.test(value)) return void (box.hidden = true);
   previewTimer = setTimeout(async () => {
     try {
-      const answer = await fetch("/preview", { method: "POST", body: new URLSearchParams({ text: value }) });
-      const markup = answer.ok && !answer.redirected ? await answer.text() : "";
+      const answer = await fetchWhole("/preview", { method: "POST", body: new URLSearchParams({ text: value }) });
+      const markup = answer.ok && !answer.redirected ? answer.text : "";
       if (text.value !== value) return;
       box.lastChild.innerHTML = markup;
       box.hidden = !markup;

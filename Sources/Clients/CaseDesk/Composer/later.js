@@ -3,6 +3,7 @@ import { composer, putBack } from "../Frame/drafts.js";
 import { filesOf, showFiles } from "../Frame/files.js";
 import { opened, say, show, whileUnderWay } from "../Frame/regions.js";
 import { collect, isAccepted, refused, untilAnswered } from "../Frame/sending.js";
+import { fetchWhole } from "../Frame/pending.js";
 
 document.addEventListener("submit", event => {
   const { target: form, submitter } = event;
@@ -21,11 +22,11 @@ async function edit(form, button) {
   // The reply leaves the case only after its files have arrived here.
   const result = await untilAnswered(async () => {
     for (const link of [...card.querySelectorAll(".files a:has(span)")].slice(files.length)) {
-      const answer = await fetch(link.href);
+      const answer = await fetchWhole(link.href);
       if (!answer.ok || answer.redirected) return answer;
-      files.push(new File([await answer.blob()], link.textContent));
+      files.push(new File([answer.bytes], link.textContent));
     }
-    return fetch(target, { method: "POST", body });
+    return fetchWhole(target, { method: "POST", body });
   });
   delete form.dataset.underWay;
   if (!isAccepted(result)) return refused(form, result);

@@ -14,6 +14,7 @@ import { reader, store, stored, storedNames } from "../Frame/storage.js";
 import { visit } from "../Frame/visits.js";
 import { nextCase } from "../Inbox/list.js";
 import { wordsFor } from "./macros.js";
+import { fetchWhole } from "../Frame/pending.js";
 
 // Browsers let at most 64 KiB of requests outlive a page.
 const keepAliveBytesMax = 60_000;
@@ -38,7 +39,7 @@ async function discard(message) {
 
 function post(message, options) {
   if (!localStorage.getItem(markOf(message))) localStorage.setItem(markOf(message), Date.now());
-  return fetch(message.target, { method: "POST", body: new URLSearchParams(message.body), ...options });
+  return fetchWhole(message.target, { method: "POST", body: new URLSearchParams(message.body), ...options });
 }
 
 function messageOf(sent, words, choose) {
@@ -136,8 +137,8 @@ async function prepare(message) {
   save(message);
   try {
     const body = new URLSearchParams(`${message.body}&check=yes`);
-    const answer = await fetch(message.target, { method: "POST", body, signal: AbortSignal.timeout(checkMilliseconds) });
-    if (!isSilence(answer)) return { answer, page: parse(await answer.text()) };
+    const answer = await fetchWhole(message.target, { method: "POST", body, signal: AbortSignal.timeout(checkMilliseconds) });
+    if (!isSilence(answer)) return { answer, page: parse(answer.text) };
   } catch {
     // Sending is retried until a node responds.
   }
@@ -176,7 +177,7 @@ async function deliver(message) {
   document.dispatchEvent(new CustomEvent("form:accepted", { detail: result.page }));
   await discard(message);
   if (formNamed(message.target)?.inert) visit(result.answer.url);
-  else if (opened(result.page).case && opened(result.page).case === opened(document).case) await whileUnderWay(async () => show(result.page));
+  else if (opened(result.page).case && opened(result.page).case === opened(document).case) await whileUnderWay(() => show(result.page));
   return true;
 }
 

@@ -3,6 +3,7 @@
 // A draft is keyed by its form's URL and its author. It stores the case version at which typing began. Once sent, it
 // also stores its idempotency key, so that a reload cannot submit it twice.
 import { dropOwn, reader, store, stored, storedNames } from "./storage.js";
+import { track } from "./pending.js";
 
 const isTicked = field => field.matches("[type=radio], [type=checkbox]");
 const isText = field => field.matches("textarea, input") && !isTicked(field);
@@ -118,7 +119,7 @@ export const restored = () => restoring;
 export function restore(root) {
   const forms = formsIn(root).filter(form => !isBegun(form));
   for (const form of forms) awaited.add(form);
-  return restoring = Promise.all([restoring, load(forms)]).then(() => {});
+  return restoring = Promise.all([restoring, track(load(forms))]).then(() => {});
 }
 
 async function load(forms) {

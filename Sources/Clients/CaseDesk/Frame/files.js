@@ -1,6 +1,7 @@
 // Handles attachments (selecting, pasting and dropping files), the file viewer beside the conversation and collapsed
 // quotations.
 import { opened, say } from "./regions.js";
+import { fetchWhole } from "./pending.js";
 
 const filesMax = 20, bytesMax = 25 << 20;
 const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
@@ -77,9 +78,9 @@ addEventListener("click", event => {
 });
 
 addEventListener("toggle", async ({ target }) => {
-  const answer = target.open && target.dataset.source && await fetch(target.dataset.source);
+  const answer = target.open && target.dataset.source && await fetchWhole(target.dataset.source);
   if (!answer?.ok || answer.redirected) return;
   // One long block of mixed text directions would freeze the tab.
-  const blocks = (await answer.text()).match(/.{1,4000}$|.{0,4000}\n|.{1,4000}/gsu) ?? [];
+  const blocks = answer.text.match(/.{1,4000}$|.{0,4000}\n|.{1,4000}/gsu) ?? [];
   target.lastChild.replaceChildren(...blocks.map(textContent => make("span", { className: "block", textContent })));
 }, true);

@@ -5,6 +5,7 @@
 import { carry, composer, isBegun, leavesOut, pass, restore } from "./drafts.js";
 import { writeTitle } from "../Navigation/alerts.js";
 import { writeTimes } from "./times.js";
+import { fetchWhole, track } from "./pending.js";
 
 const regions = [
   "views", "moves", "title", "log", "customer", "answer", "ways", "me", "board", "readers", "suggestion", "unreached",
@@ -190,12 +191,14 @@ export function say(...words) {
 
 // Fetches the current URL again: either the whole page or only the regions of the open case.
 const wanted = new Set();
-let isAsking = false;
+// The running refresh, until the next one may begin.
+let turn = null;
 export async function refresh(part = "page") {
   wanted.add(part);
   cameUnseen ||= document.hidden;
-  if (isAsking || document.hidden) return;
-  isAsking = true;
+  if (document.hidden) return;
+  if (turn) return void track(turn.promise);
+  turn = Promise.withResolvers();
   const address = new URL(location);
   if (!wanted.has("page")) address.searchParams.set("only", "case");
   wanted.clear();
@@ -203,7 +206,7 @@ export async function refresh(part = "page") {
   const failed = () => chatOf(document) && pause(300).then(() => refresh("case"));
   await whileUnderWay(async () => {
     try {
-      const answer = await fetch(address), page = parse(await answer.text());
+      const answer = await fetchWhole(address), page = parse(answer.text);
       // The user may have opened another case or list in the meantime.
       if (address.pathname !== location.pathname) return;
       if (answer.ok && !answer.redirected && opened(page).case === opened(document).case) show(page);
@@ -218,7 +221,8 @@ export async function refresh(part = "page") {
   });
   // Throttle refreshes, because a busy help desk changes constantly.
   await pause(document.querySelector("#board") ? 3000 : 200);
-  isAsking = false;
+  turn.resolve();
+  turn = null;
   const [next] = wanted;
   if (next) refresh(next);
 }

@@ -6,6 +6,7 @@ import { drop, filesOf } from "./files.js";
 import { composer, keep, received, renewKey, textOf } from "./drafts.js";
 import { markErrors, parse, pause, say, show, whileUnderWay } from "./regions.js";
 import { arrive, visit } from "./visits.js";
+import { fetchWhole } from "./pending.js";
 
 const { unanswered, unreadable } = document.documentElement.dataset;
 
@@ -50,10 +51,10 @@ export async function upload({ target, body, files }) {
     const query = `case=${target.match(/^\/cases\/(\w+)/)?.[1] ?? ""}&key=${body.get("key")}&name=${encodeURIComponent(file.name)}`;
     // Read the file before uploading it. If the user has moved the file, `fetch` would fail as if the node were down.
     const bytes = await file.arrayBuffer().catch(() => null);
-    if (!bytes) return new Response(`<h1>${unreadable}</h1>`, { status: 400 });
-    const answer = await fetch(`/files?${query}`, { method: "POST", body: bytes });
+    if (!bytes) return { ok: false, status: 400, text: `<h1>${unreadable}</h1>` };
+    const answer = await fetchWhole(`/files?${query}`, { method: "POST", body: bytes });
     if (!answer.ok || answer.redirected) return answer;
-    tokens.push(await answer.text());
+    tokens.push(answer.text);
     body.set("files", tokens.join(" "));
   }
 }
@@ -66,7 +67,7 @@ export async function untilAnswered(request, onSilence = () => {}) {
   for (let failures = 0; ; failures++) {
     try {
       const answer = await request();
-      if (!isSilence(answer)) return answer && { answer, page: parse(await answer.text()) };
+      if (!isSilence(answer)) return answer && { answer, page: parse(answer.text) };
     } catch {
       // The node is unreachable. Retry below.
     }
@@ -82,7 +83,7 @@ async function deliver(sent, buttons) {
   const { form, target, body } = sent, fields = sent.texts.map(([field]) => field);
   const mayGo = (await Promise.all(gates.map(gate => gate(target)))).every(Boolean);
   const result = mayGo && await untilAnswered(
-    async () => await upload(sent) ?? fetch(target, { method: "POST", body }),
+    async () => await upload(sent) ?? fetchWhole(target, { method: "POST", body }),
     () => { for (const field of fields) field.readOnly = true; });
   for (const field of fields) field.readOnly = false;
   for (const button of buttons) button.disabled = false;

@@ -3,6 +3,8 @@
 // The persistent copy is encrypted with a key that the cluster gives only to the author, so the browser's next user
 // cannot read it. An unencrypted copy in sessionStorage covers the time until the persistent copy is written, and is
 // removed when the user changes.
+import { track } from "./pending.js";
+
 export const reader = document.documentElement.dataset.reader;
 const { draftKey } = document.documentElement.dataset;
 // The number of days after which an untouched draft is deleted.
@@ -47,7 +49,7 @@ export function store(name, text) {
   // Save to sessionStorage first, because the user may leave before the IndexedDB write finishes. An empty string tells
   // the next page to delete the draft from IndexedDB.
   sessionStorage.setItem(windowName(name), text ?? "");
-  if (secret) storing ??= storeAll();
+  if (secret) storing ??= track(storeAll());
   return storing;
 }
 

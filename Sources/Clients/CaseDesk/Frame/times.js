@@ -1,7 +1,7 @@
 // Formats times in the user's time zone, as remaining minutes, a time of day or a date.
 const { lang, dataset: { overdueBy, overdueSince } } = document.documentElement;
 // The page's language names the months and days. The browser adds its region, such as en-GB for a 24-hour clock.
-export const locale = navigator.languages.find(tag => tag.split("-")[0] === lang.split("-")[0]) ?? lang;
+const locale = navigator.languages.find(tag => tag.split("-")[0] === lang.split("-")[0]) ?? lang;
 
 const hour = { hour: "numeric", minute: "2-digit" }, day = { day: "numeric", month: "short" };
 const formats = Object.fromEntries(Object.entries({

@@ -8,6 +8,7 @@ import { takeStrip } from "../Components/strip.js";
 import { restore, showKept } from "./drafts.js";
 import { opened, parse, showLatest, whileUnderWay } from "./regions.js";
 import { writeTimes } from "./times.js";
+import { fetchWhole } from "./pending.js";
 
 const partsOf = address => address.pathname.split("/").slice(2);
 const pageOf = address => new URLSearchParams(address.search).get("from");
@@ -29,7 +30,7 @@ function addressOf(href) {
 async function load(address) {
   const part = new URL(address);
   if (partsOf(address)[1] && hasList(address)) part.searchParams.set("only", "case");
-  const answer = await fetch(part), page = parse(await answer.text());
+  const answer = await fetchWhole(part), page = parse(answer.text);
   // After an upgrade, the page needs the new scripts.
   const isSame = page.querySelector("script")?.getAttribute("src") === document.querySelector("script").getAttribute("src");
   return answer.ok && !answer.redirected && isSame && page.querySelector("main") ? page : null;

@@ -2,6 +2,7 @@
 // wait behind a button.
 import { opened, parse, refresh } from "../Frame/regions.js";
 import { writeTimes } from "../Frame/times.js";
+import { fetchWhole } from "../Frame/pending.js";
 
 const list = () => document.querySelector("#cases[data-view]");
 const rowsOf = section => section.querySelector("ul");
@@ -179,7 +180,7 @@ export async function searchOn() {
   if (!next) return;
   let fresh;
   try {
-    fresh = parse(await (await fetch(next.href)).text()).querySelector("#cases");
+    fresh = parse((await fetchWhole(next.href)).text).querySelector("#cases");
   } catch {
     // No node responded. The user can continue the search with the page's button.
   }

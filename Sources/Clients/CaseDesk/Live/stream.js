@@ -7,6 +7,7 @@ import { tell as alertOf, writeTitle } from "../Navigation/alerts.js";
 import { take as takeRow } from "../Inbox/list.js";
 import { chatOf, isUnderWay, opened, parse, refresh, whenOver } from "../Frame/regions.js";
 import { showRings } from "./rings.js";
+import { fetchWhole, track } from "../Frame/pending.js";
 
 const { reader } = document.documentElement.dataset;
 const tabs = new BroadcastChannel(`cases ${reader}`);
@@ -94,6 +95,9 @@ let requests = 0;
 function listen(steal) {
   const own = ++requests;
   let source, timer, isLost = false, isOver = false;
+  // The start ends with the first resume token, with a failure, or when another request takes the stream.
+  const start = Promise.withResolvers();
+  if (steal) track(start.promise);
   const tell = (kind, data) => { take(kind, data); tabs.postMessage([kind, data]); };
   const open = async () => {
     const views = await viewsOfTabs();
@@ -107,7 +111,9 @@ function listen(steal) {
       if (isLost) timer = setTimeout(tell, Math.random() * 5000, "page");
       isLost = false;
     };
+    source.onmessage = start.resolve;
     source.onerror = () => {
+      start.resolve();
       isLost = true;
       // EventSource does not reconnect automatically after a response that is not an event stream.
       if (source.readyState === EventSource.CLOSED) timer = setTimeout(open, chatOf(document) ? 500 : 3000);
@@ -118,12 +124,13 @@ function listen(steal) {
   };
   const isHeld = navigator.locks.request(`cases ${reader}`, { steal }, () => {
     // A newer request of this tab is waiting behind this one.
-    if (own !== requests) return;
+    if (own !== requests) return start.resolve();
     open();
     return new Promise(() => {});
   });
   isHeld.catch(() => {
     isOver = true;
+    start.resolve();
     source?.close();
     clearTimeout(timer);
     removeEventListener("focus", open);
@@ -149,7 +156,7 @@ function showProblems(text) {
 
 // Keeps the banner of problems current on a page whose event stream does not.
 export function pollProblems() {
-  const ask = () => document.hidden || fetch("/problems").then(answer => answer.text()).then(showProblems, () => {});
+  const ask = () => document.hidden || fetchWhole("/problems").then(answer => answer.text).then(showProblems, () => {});
   setInterval(ask, 15000);
   document.addEventListener("visibilitychange", ask);
 }

@@ -1,6 +1,8 @@
 // Alerts the user to cases that arrive while the browser tab is hidden. There are three kinds of alert: a dot and a
 // count in the tab title, a notification, and a sound. Each user can turn each kind on or off; the browser stores these
 // settings.
+import { fetchWhole } from "../Frame/pending.js";
+
 const { reader } = document.documentElement.dataset;
 const place = `alerts ${reader}`;
 const wishes = { title: true, notification: false, sound: false, chat: true, ...JSON.parse(localStorage.getItem(place)) };
@@ -86,7 +88,7 @@ export async function tell(news) {
 
 // Sets the alert checkboxes to the user's saved choices. The browser's notification permission is not requested here,
 // but only when the user ticks that checkbox.
-export function showSwitches() {
+function showSwitches() {
   for (const field of document.querySelectorAll("[data-alert]")) field.checked = wishes[field.dataset.alert];
 }
 document.addEventListener("change", async ({ target: field }) => {
@@ -105,7 +107,7 @@ document.addEventListener("change", async ({ target: field }) => {
 // Saves the switch for emails without leaving the page. An ordinary submission shows why that failed.
 document.addEventListener("change", async ({ target: { form } }) => {
   if (form?.id !== "email-switch") return;
-  const answer = await fetch(form.action, { method: "POST", body: new URLSearchParams(new FormData(form)) }).catch(() => null);
+  const answer = await fetchWhole(form.action, { method: "POST", body: new URLSearchParams(new FormData(form)) }).catch(() => null);
   if (!answer?.ok || !new URL(answer.url).pathname.startsWith("/desk/")) form.submit();
 });
 

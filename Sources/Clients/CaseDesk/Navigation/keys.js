@@ -2,6 +2,7 @@
 // switch them off (WCAG 2.1.4).
 import { commands, fields, run } from "./commands.js";
 import { close, openPalette } from "./palette.js";
+import { track } from "../Frame/pending.js";
 
 const chordMilliseconds = 5000, heldMilliseconds = 10_000, heldMax = 500;
 const offName = `single keys off ${document.documentElement.dataset.reader}`;
@@ -25,7 +26,7 @@ let isLeaving = false;
 let isStale = false;
 function start(element) {
   isLeaving = run(element);
-  if (isLeaving) setTimeout(() => { isLeaving = false; }, heldMilliseconds);
+  if (isLeaving) track(new Promise(done => setTimeout(done, heldMilliseconds))).then(() => { isLeaving = false; });
 }
 
 function escape({ target }) {
@@ -79,7 +80,7 @@ addEventListener("keydown", event => {
   const isSecond = key === "Enter" && !held.length && event.target.matches(fields) && event.target.closest(".move [data-under-way]");
   if (event.repeat || isSecond || held.length >= heldMax) return;
   held.push({ key, ctrlKey, metaKey, altKey, shiftKey, at: Date.now(), path: location.pathname });
-  play();
+  track(play());
 }, true);
 
 async function play() {
@@ -118,7 +119,7 @@ addEventListener("pagehide", () => {
 addEventListener("load", () => {
   held.unshift(...JSON.parse(sessionStorage.getItem("held keys") ?? "[]").map(key => ({ ...key, path: location.pathname })));
   sessionStorage.removeItem("held keys");
-  play();
+  track(play());
 });
 
 document.addEventListener("click", ({ target }) => target.closest("[data-show-palette]") && openPalette(start));

@@ -1,5 +1,6 @@
 // Reports user activity: immediately on a key press or click, then every 30 seconds while the activity continues.
 import { parse, refresh } from "../Frame/regions.js";
+import { fetchWhole } from "../Frame/pending.js";
 
 const restTime = 30000;
 let rests = false, hasActed = false, typedOn = "";
@@ -9,7 +10,7 @@ async function tell() {
   [rests, hasActed, typedOn] = [true, false, ""];
   setTimeout(() => { rests = false; if (hasActed) tell(); }, restTime);
   try {
-    await fetch("/here", { method: "POST", body });
+    await fetchWhole("/here", { method: "POST", body });
   } catch {
     return;  // Ignore the error. The user is not marked absent while the cluster is unreachable.
   }
@@ -28,8 +29,8 @@ async function choose(event) {
   const { target: form, submitter } = event;
   if (!form.matches("#me form[action='/presence']")) return;
   event.preventDefault();
-  const answer = await fetch("/presence", { method: "POST", body: new URLSearchParams(new FormData(form, submitter)) }).catch(() => null);
-  const fresh = answer?.ok && parse(await answer.text()).querySelector("#me");
+  const answer = await fetchWhole("/presence", { method: "POST", body: new URLSearchParams(new FormData(form, submitter)) }).catch(() => null);
+  const fresh = answer?.ok && parse(answer.text).querySelector("#me");
   // An ordinary submission shows why it failed.
   if (!fresh) {
     form.append(Object.assign(document.createElement("input"), { type: "hidden", name: "presence", value: submitter.value }));

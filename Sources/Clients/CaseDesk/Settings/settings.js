@@ -1,4 +1,5 @@
 // Small helps for the settings. Every form works without them.
+import { fetchWhole } from "../Frame/pending.js";
 
 // Behind a proxy, only the browser knows the address under which people reach the desk.
 const address = document.querySelector("[data-origin]:not([aria-invalid])");
@@ -36,9 +37,9 @@ document.addEventListener("submit", async event => {
   event.preventDefault();
   form.querySelector("button.primary").disabled = true;
   const body = new URLSearchParams(new FormData(form));
-  const answer = await fetch(form.getAttribute("action"), { method: "POST", body }).catch(() => null);
+  const answer = await fetchWhole(form.getAttribute("action"), { method: "POST", body }).catch(() => null);
   if (answer?.redirected) return location.assign(answer.url);
-  const page = new DOMParser().parseFromString(await answer?.text() ?? "", "text/html");
+  const page = new DOMParser().parseFromString(answer?.text ?? "", "text/html");
   const fresh = page.querySelector("[data-keeps-passwords]");
   // The browser shows any other failure best.
   if (!fresh) return form.submit();

@@ -1,6 +1,7 @@
 // Fills the bar above the composer, and puts what the user chooses into the text. See `SuggestionBar`.
 //
-// This script is loaded on demand, apart from the page's own, so it imports nothing and only listens to the page's events.
+// This script is loaded on demand, apart from the page's own, so it shares no state and only listens to the page's events.
+import { fetchWhole } from "../Frame/pending.js";
 
 const searchMilliseconds = 150;
 // Keys are held while an article is fetched, so the wait must end.
@@ -23,8 +24,8 @@ const isOver = signal => signal.aborted || !bar() || bar().hidden;
 // Returns the markup at a path below the bar's, or null if the request has failed. With `values`, the request is a POST.
 async function ask(path, signal, values) {
   try {
-    const answer = await fetch(bar().dataset.path + path, { signal, ...values && { method: "POST", body: new URLSearchParams(values) } });
-    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const answer = await fetchWhole(bar().dataset.path + path, { signal, ...values && { method: "POST", body: new URLSearchParams(values) } });
+    const page = new DOMParser().parseFromString(answer.text, "text/html");
     return answer.redirected ? null : page.querySelector("[data-aid]");
   } catch {
     return null;

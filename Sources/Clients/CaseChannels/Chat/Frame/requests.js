@@ -1,5 +1,5 @@
 // The frame's requests to the node. The token travels in a header, and no cookie does.
-export const base = location.pathname.replace(/\/frame$/, "");
+const base = location.pathname.replace(/\/frame$/, "");
 
 // A request that gets no response within this time is repeated, at another node if there is a load balancer.
 const responseMsMax = 10000;

@@ -1,0 +1,42 @@
+import ProcessSupport
+import Testing
+
+struct RedactTests {
+    @Test func onlyASupervisorRedactsAndOnlyAfterConfirming() async throws {
+        try await withOffice { office, node in
+            let id = try await office.open("Dark hall")
+            let file = try node.directory.write("private", to: "passport.txt")
+            try await node.ctl(
+                "case note \(id) 'The password is zebrafinch' --attach",
+                file,
+                as: office.eva
+            )
+            let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))
+            try await eva.visit("/redact/\(id)", status: 403)
+            try await eva.visit("/desk/mine/\(id)")
+            eva.see("passport.txt", in: "#log")
+            check(eva.html, lacks: "Redact a message")
+
+            try await sam.visit("/desk/mine/\(id)")
+            try await sam.click("Redact a message")
+            sam.see("zebrafinch", in: "main form")
+            try await sam.submit()
+            sam.see("Choose a message or an attachment.", in: "main form")
+            try await sam.submit(["item": "passport.txt"])
+            sam.see("This field is required.", in: "main form")
+            sam.see(["passport.txt"], in: "main label:has([checked])")
+            try await sam.submit(["sure": "on"])
+            sam.see("Attachment removed", in: "#log")
+            sam.see("An attachment was redacted by", in: "#log")
+
+            try await sam.visit("/redact/\(id)")
+            try await sam.submit(["item": sam.field("zebrafinch").value, "sure": "on"])
+            try await eva.reload()
+            for reader in [sam, eva] {
+                reader.see("This message was removed.", in: "#log")
+                reader.see(no: "zebrafinch", in: "#log")
+                reader.see("Please help.", in: "#log")
+            }
+        }
+    }
+}

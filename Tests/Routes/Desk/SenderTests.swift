@@ -1,0 +1,117 @@
+import CaseClient
+import Foundation
+import Testing
+
+struct SenderTests {
+    private let ben = "Ben <ben@kund.example>"
+
+    @Test func anAddressAddedToTheProfileSpeaksForTheCustomer() async throws {
+        try await withOffice { office, node in
+            let home = "Ann at home <ann@home.example>"
+            let (eva, id) = try await mark(
+                home,
+                "Add ann@home.example to the profile of Ann",
+                office
+            )
+            eva.see("Undo", in: "#log")
+            eva.see("ann@home.example", in: "#customer .ways")
+            check(try await office.shown(office.mail(from: home, on: id))["status"], is: "open")
+            try await node.ctl("case close \(id) --notes done", as: office.eva)
+            let followUp = try await office.mail(from: "\(home)\nCc: eve@evil.example", on: id)
+            let shown = try await office.shown(followUp)
+            check(followUp != id)
+            check(shown["copies"] == [], "only Ann says who gets her answers")
+            check(shown["requester"]["address"], is: "ann@kund.example")
+            check(try await office.mail(from: home, on: id), is: followUp)
+        }
+    }
+
+    @Test func anotherCustomersAddressIsNotAddedToTheProfile() async throws {
+        try await withOffice { office, node in
+            try await node.ctl("requester add cia --address cia@kund.example")
+            let (eva, id) = try await mark(
+                "Cia <cia@kund.example>",
+                "Add cia@kund.example to the profile of Ann",
+                office
+            )
+            eva.see("belongs to another customer", in: "#notice")
+            check(try await office.shown(id)["senders"], is: [])
+        }
+    }
+
+    @Test func aSenderWhoIsSplitOffGoesOnInTheirOwnCase() async throws {
+        try await withOffice { office, node in
+            let (eva, id) = try await mark(ben, "Split into a new case", office)
+            let split = try await office.shown(id)["links"][0]["id"].text
+            check(try eva.find("#log small a.link")["href"], is: split)
+            try await eva.visit("/desk/mine/\(split)")
+            eva.see("ben@kund.example", in: "#customer")
+            eva.see("The one in the hall.", in: "#log")
+            eva.see(no: "The lamp is dark.", in: "#log")
+            check(try await office.mail(from: ben, on: id), is: split)
+        }
+    }
+
+    @Test func anAutomatedSenderIsSetApartUntilUnmarked() async throws {
+        try await withOffice { office, node in
+            let shop = "Shop <robot@shop.example>"
+            let (eva, id) = try await mark(shop, "Mark as automated sender", office)
+            try await office.mail(from: shop, on: id, text: "Your parcel is on its way.")
+            try await eva.reload()
+            eva.see("Your parcel is on its way.", in: "#log .machine")
+            try await eva.press("Undo", in: "#log")
+            eva.see("robot@shop.example unmarked by Eva Lind", in: "#log")
+        }
+    }
+
+    @Test func aSenderAddedAsCcStaysUntilStaffLeaveThemOut() async throws {
+        try await withOffice { office, node in
+            let (eva, id) = try await mark(ben, "Add ben@kund.example as Cc", office)
+            eva.see("ben@kund.example", in: "#people label.in")
+            check(try await office.shown(office.mail(on: id))["copies"], is: ["ben@kund.example"])
+            try await node.ctl(
+                "case comment \(id) 'For you alone.' --without ben@kund.example",
+                as: office.eva
+            )
+            check(try await office.shown(office.mail(on: id))["copies"], is: [])
+        }
+    }
+
+    /// A stranger writes on Ann's pending case, and Eva presses a button below the message.
+    private func mark(
+        _ sender: String,
+        _ button: String,
+        _ office: Office
+    ) async throws -> (eva: Session, id: String) {
+        let node = office.node
+        try await office.openOutbox()
+        try await node.ctl("requester add ann --address ann@kund.example")
+        let id = try await office.mail(on: nil)
+        try await node.ctl("case take \(id)", as: office.eva)
+        try await node.ctl("case request-info \(id) --text 'Which lamp?'", as: office.eva)
+        check(try await office.mail(from: sender, on: id, text: "The one in the hall."), is: id)
+        check(try await office.shown(id)["status"], is: "pending")
+        let eva = try await node.signIn("eva")
+        try await eva.visit("/desk/mine/\(id)")
+        eva.see("This sender is not the customer", in: "#log")
+        try await eva.press(button)
+        return (eva, id)
+    }
+}
+
+extension Office {
+    /// Takes in an email whose subject names the case `id`, if any. Returns the email's case.
+    @discardableResult
+    func mail(
+        from sender: String = "Ann <ann@kund.example>",
+        on id: String?,
+        text: String = "The lamp is dark."
+    ) async throws -> String {
+        let subject = id.map { "Re: Lamp [Case \($0)]" } ?? "Lamp"
+        let email = """
+            From: \(sender)\nTo: support@example.com\nSubject: \(subject)
+            Message-ID: <\(UUID())@kund.example>\n\n\(text)\n
+            """
+        return try await node.receive(email: email).caseID
+    }
+}

@@ -1,0 +1,68 @@
+import Testing
+
+struct SpamTests {
+    @Test func markingSpamBlocksTheSenderUntilStaffUndoIt() async throws {
+        try await withOffice { office, node in
+            let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))
+            let id = try await office.mail("Cheap pills")
+            func mark() async throws {
+                try await eva.visit("/desk/mine/\(id)")
+                try await eva.press(eva.find("button[data-key='!']"))
+                eva.see("Marked as spam. The sender is blocked.", in: "#strip")
+            }
+            try await mark()
+            try await eva.press("Undo", in: "#strip")
+            eva.see("The sender is no longer blocked.", in: "#strip")
+            try await mark()
+            try await office.mail("More pills")
+            try await sam.visit("/desk/bin/\(id)")
+            sam.see("Marked as spam by Eva Lind", in: "#log")
+            sam.see("Spam: kim@kund.example is blocked", in: "a:has-text('More pills')")
+
+            try await sam.visit("/settings/blocked-senders")
+            try await sam.submit(["sender": "not a sender"])
+            sam.see("Enter an email address", in: "#field-sender-error")
+            try await sam.submit(["sender": "@Junk.example"])
+            sam.see("everybody at junk.example now go to the Trash", in: "main")
+            sam.see(["junk.example", "kim@kund.example"], in: "main tbody tr > :first-child")
+            try await sam.press("Unblock kim@kund.example")
+            sam.see("no longer blocked", in: "main")
+            check(try await office.shown(office.mail("A real question"))["status"], is: "new")
+        }
+    }
+
+    @Test func aTriggerIsTestedSavedMovedAndApplied() async throws {
+        try await withOffice { office, node in
+            let sam = try await node.signIn("sam")
+            // "Test" needs no name, and keeps what is typed. The cluster's refusal stands at its field.
+            try await sam.visit("/settings/triggers/new")
+            try await sam.press(
+                "Test",
+                ["The subject or message contains": "charged twice, stolen\nlost"]
+            )
+            sam.see(["Invoice charged twice"], in: "#matches a")
+            try await sam.submit([
+                "name": "Fraud", "priority": "urgent", "tags": "fraud, money", "header": "X:",
+            ])
+            sam.see(1, of: "#field-header-error")
+            try await sam.submit(["header": ""])
+            let (first, second) = (".triggers > li:first-child", ".triggers > li + li")
+            sam.see("the subject or message contains charged twice or stolen or lost", in: second)
+            try await sam.press("Move up", in: second)
+            sam.see("set the priority to Urgent, tag it fraud, money", in: first)
+            try await sam.press(sam.find("\(second) [role=switch]"))
+            sam.see(1, of: "\(second) [role=switch][aria-checked=false]")
+            try await sam.click("Fraud")
+            try await sam.submit(["name": "Theft"])
+            let triggers = try await node.ctl("trigger list", as: office.sam).items
+            check(
+                triggers.map { $0.pick("name", "disabled") },
+                is: [["Theft", false], ["Spam filter", true]]
+            )
+            let id = try await office.mail("Card stolen")
+            check(try await office.shown(id)["priority"], is: "urgent")
+            try await sam.visit("/desk/mine/\(id)")
+            sam.see("Trigger “Theft” applied", in: "#log")
+        }
+    }
+}

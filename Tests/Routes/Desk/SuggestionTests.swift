@@ -1,0 +1,32 @@
+import Testing
+
+struct SuggestionTests {
+    @Test func onlyAPublicArticleIsQuotedInAReply() async throws {
+        try await withOffice { office, node in
+            let eva = try await node.signIn("eva")
+            let id = try await office.open("Wrong invoice", in: eva)
+            eva.see(0, of: "#aids")
+            try await node.set("desk-address", to: "https://help.example.com")
+            try await node.ctl(
+                "article add refund --title Refund --public --text '## Refunds\n\nIn 5 days.'"
+            )
+            try await node.ctl("article add goodwill --title Goodwill --text 'Up to 200 crowns.'")
+            try await node.ctl("case reply \(id) 'Hello Kim!' --article refund", as: office.eva)
+            let reply = try await node.ctl("case history \(id)", as: office.eva).having(
+                "kind",
+                "comment"
+            )[0]
+            let link = "https://help.example.com/help/refund"
+            check(
+                reply["text"].text,
+                is: "Hello Kim!\n\nRefunds\n\nIn 5 days.\n\nRead more: \(link)"
+            )
+            check(reply["articles"]["article"]["id"], is: "refund")
+            try await node.ctl(
+                "case reply \(id) --article goodwill",
+                as: office.eva,
+                refuses: "internal"
+            )
+        }
+    }
+}
