@@ -229,7 +229,7 @@ let moduleTests = [
     suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations", "TestTraits"]),
     suite(
         "Tests/Modules/Cases/CaseJSONTests",
-        uses: ["CaseJSON", "Primitives", "TestSupport"],
+        uses: ["CaseJSON", "Primitives", "TestSupport", "TestTraits"],
         exclude: ["random_messages.py"]
     ),
     suite(
@@ -254,8 +254,8 @@ let moduleTests = [
         "Tests/Modules/Cases/CaseStoreTests",
         uses: [
             "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard",
-            "NextVersion", "Primitives", "RaftCore", "ReplicaStore", "TestSupport", "GRDB",
-            "GRDBSQLite",
+            "NextVersion", "Primitives", "RaftCore", "ReplicaStore", "TestSupport", "TestTraits",
+            "GRDB", "GRDBSQLite",
         ]
     ),
     suite(
@@ -334,8 +334,8 @@ let moduleTests = [
         "Tests/Modules/Server/CaseServicesTests",
         uses: [
             "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices", "CaseStore",
-            "DirectorySupport", "Mail", "NextVersion", "Primitives", "RPC", "RaftCore",
-            "ReplicaStore", "ShardRuntime", "TestSupport",
+            "DirectorySupport", "Mail", "NextVersion", "Primitives", "RPC", "RPCServer", "RaftCore",
+            "ReplicaStore", "ShardRuntime", "TestSupport", "TestTraits",
         ]
     ),
     suite(
@@ -351,11 +351,9 @@ let routes = [
         name: "RouteTests",
         uses: [
             "CXML2", "CaseClient", "CaseDesk", "CaseHTTP", "CaseServer", "HTTP1Transport",
-            "HTTP2Server",
-            "Mail", "Primitives", "ProcessSupport", "RPC", "ShardRuntime", "TestSupport",
-            "WebPages", "casectl",
-            "casenode", "HTTPTypes", "Hummingbird", "Logging", "NIOCore", "NIOPosix",
-            "ServiceLifecycle",
+            "HTTP2Server", "Mail", "Primitives", "ProcessSupport", "RPC", "ShardRuntime",
+            "TestSupport", "TestTraits", "WebPages", "casectl", "casenode", "HTTPTypes",
+            "Hummingbird", "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",
         ]
     )
 ]
@@ -413,7 +411,7 @@ let chaos = [
         "Tests/Chaos/ChaosHarnessTests",
         uses: [
             "CaseAPI", "CaseClient", "CaseModel", "ChaosHarness", "HistoryChecker", "Primitives",
-            "ProcessSupport", "casenode", "NIOCore", "NIOPosix",
+            "ProcessSupport", "casenode", "NIOCore", "NIOPosix", "TestTraits",
         ]
     ),
 ]
@@ -431,9 +429,8 @@ let endToEnd = [
         name: "ProcessTests",
         uses: [
             "CaseAPI", "CaseClient", "CaseServer", "HTTP2Server", "Primitives", "ProcessSupport",
-            "RPC",
-            "ShardRuntime", "casebench", "casectl", "casenode", "casenode-control",
-            "NIOCore", "NIOPosix",
+            "RPC", "ShardRuntime", "casebench", "casectl", "casenode", "casenode-control",
+            "NIOCore", "NIOPosix", "TestTraits",
         ],
         exclude: ["Python"]
     ),

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import ChaosHarness
 
 /// Tests the append checker with valid and invalid histories.
-struct AppendTests {
+@Suite(.short) struct AppendTests {
     private func append(
         _ text: String,
         _ version: UInt64?,

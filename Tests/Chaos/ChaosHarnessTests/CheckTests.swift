@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import ChaosHarness
 
 /// Tests the set, timer, feed and secrecy checkers with valid and invalid histories.
-struct CheckTests {
+@Suite(.short) struct CheckTests {
     // MARK: Sets
 
     private func sets(_ creations: [SetHistory.Creation], _ final: [String: [String]]) -> [String] {

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import ChaosHarness
 
 /// Tests the properties that a fault plan must have for every seed.
-struct PlanTests {
+@Suite(.short) struct PlanTests {
     private func plan(_ seed: UInt64, minutes: Int = 6, nodes: Int = 3) -> FaultPlan {
         FaultPlan(FaultPlan.Settings(seed: seed, lasts: minutes * 60_000, nodes: nodes))
     }

@@ -1,10 +1,11 @@
+import TestTraits
 import Testing
 
 @testable import ChaosHarness
 
 /// A short run on three real nodes. It has no clock faults and no namespaces, which would need
 /// libfaketime and root.
-@Suite(.timeLimit(.minutes(5))) struct RealNodesTests {
+@Suite(.short, .timeLimit(.minutes(5))) struct RealNodesTests {
     @Test func guaranteesHoldThroughAPowerCutAPartitionAndALostDisk() async throws {
         var options = ChaosOptions(seed: 1, lasts: 8_000)
         options.faults = [.powerCut, .cutNode, .wipe]

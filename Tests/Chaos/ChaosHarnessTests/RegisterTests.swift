@@ -1,10 +1,11 @@
 import HistoryChecker
+import TestTraits
 import Testing
 
 @testable import ChaosHarness
 
 /// Tests the register checker with valid and invalid client histories.
-struct RegisterTests {
+@Suite(.short) struct RegisterTests {
     private typealias Step = RegisterModel.Step
     private let start = RegisterModel.State(version: 1, value: "a")
 

@@ -1,10 +1,11 @@
 import CaseClient
 import Foundation
 import TestSupport
+import TestTraits
 import Testing
 import WebPages
 
-struct HTTPAPITests {
+@Suite(.short) struct HTTPAPITests {
     private let new: JSON = ["requester": ["name": "Åsa"], "message": "No signal 📵"]
     private let packed = ["Content-Encoding": "gzip"]
 

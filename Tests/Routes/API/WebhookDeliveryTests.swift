@@ -1,8 +1,9 @@
 import CaseClient
 import TestSupport
+import TestTraits
 import Testing
 
-struct WebhookDeliveryTests {
+@Suite(.short) struct WebhookDeliveryTests {
     private func types(_ events: [JSON]) -> [String] {
         events.map { String($0["type"].text.trimmingPrefix("case.")) }
     }

@@ -3,6 +3,7 @@ import Foundation
 import Hummingbird
 import NIOCore
 import TestSupport
+import TestTraits
 import Testing
 
 private struct Text {
@@ -52,7 +53,7 @@ private struct Turn: Equatable {
 }
 
 /// The built-in AI agent sends only articles, only to people who asked, and keeps no case.
-struct AIAgentTests {
+@Suite(.short) struct AIAgentTests {
     private func withAgent(_ body: (Centre, TestNode, Outbox) async throws -> Void) async throws {
         try await withCentre { centre, node in
             for article in [fuse, parcel, returns, refund, secret] {

@@ -2,10 +2,11 @@ import CaseClient
 import Foundation
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 /// Triggers on each channel, their test, and their acknowledgements.
-struct ChannelTriggerTests {
+@Suite(.short) struct ChannelTriggerTests {
     /// Adds the queue "night", which is closed today.
     private func withNight(_ body: (Centre, TestNode) async throws -> Void) async throws {
         try await withCentre { centre, node in

@@ -5,9 +5,10 @@ import NIOPosix
 import Primitives
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
-struct ChatRouteTests {
+@Suite(.short) struct ChatRouteTests {
     private func jwt(_ key: String) -> String {
         func encode(_ bytes: [UInt8]) -> String {
             Data(bytes).base64EncodedString().replacing("+", with: "-").replacing("/", with: "_")

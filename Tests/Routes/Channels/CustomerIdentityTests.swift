@@ -1,10 +1,11 @@
 import CaseClient
 import Foundation
 import TestSupport
+import TestTraits
 import Testing
 
 /// One customer over email and telephone: her profile, her export and her erasure.
-struct CustomerIdentityTests {
+@Suite(.short) struct CustomerIdentityTests {
     private let home = "quenby.home@example.com"
     private let work = "quenby.work@example.com"
     private let phone = "+46701740612"

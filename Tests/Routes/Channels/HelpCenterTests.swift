@@ -1,7 +1,8 @@
 import CaseClient
+import TestTraits
 import Testing
 
-struct HelpCenterTests {
+@Suite(.short) struct HelpCenterTests {
     private func addArticles(_ node: TestNode) async throws {
         let returns = """
             Send it back within **30 days**.

@@ -1,8 +1,9 @@
 import CaseClient
 import TestSupport
+import TestTraits
 import Testing
 
-struct MergedReplyTests {
+@Suite(.short) struct MergedReplyTests {
     @Test func repliesByEveryChannelReachTheTargetAndCustomersSeeOnlyTheirOwn() async throws {
         try await withCentre { centre, node in
             try await node.ctl(

@@ -7,10 +7,11 @@ import Logging
 import NIOCore
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 /// The way from the desk and the channels to their node.
-struct OwnNodeTests {
+@Suite(.short) struct OwnNodeTests {
     @Test func pagesAndStreamsWorkWithACertificateForAPublicNameAlone() async throws {
         let files = try TemporaryDirectory()
         defer { withExtendedLifetime(files) {} }

@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
 import TestSupport
+import TestTraits
 import Testing
 
-struct TelephoneTests {
+@Suite(.short) struct TelephoneTests {
     @Test func callsFindTheirCaseAndTheirAgent() async throws {
         try await withCentre { centre, node in
             try await node.ctl("team add phones")

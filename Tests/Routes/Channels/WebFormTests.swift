@@ -4,9 +4,10 @@ import NIOCore
 import NIOPosix
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
-struct WebFormTests {
+@Suite(.short) struct WebFormTests {
     /// Fills in a multipart form, and sends it as a browser on the site `origin` does.
     private func send(
         _ form: Element,

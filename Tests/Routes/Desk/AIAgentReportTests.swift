@@ -1,7 +1,8 @@
 import CaseClient
+import TestTraits
 import Testing
 
-struct AIAgentReportTests {
+@Suite(.short) struct AIAgentReportTests {
     @Test func aSupervisorSeesResultsUnansweredQuestionsAndThresholds() async throws {
         try await withNode { node in
             let sam = try await node.add("sam", .supervisor) { $0.admin = true }

@@ -1,8 +1,9 @@
 import CaseClient
 import TestSupport
+import TestTraits
 import Testing
 
-struct AdminPageTests {
+@Suite(.short) struct AdminPageTests {
     @Test func anAdminConnectsACRMWithATokenAWebhookAndALink() async throws {
         try await withNode { node in
             try await node.add("mia", .supervisor) { ($0.admin, $0.displayName) = (true, "Mia Ek") }

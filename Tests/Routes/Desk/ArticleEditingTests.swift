@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
 import TestSupport
+import TestTraits
 import Testing
 
-struct ArticleEditingTests {
+@Suite(.short) struct ArticleEditingTests {
     @Test func anAgentWritesAnArticleAndASupervisorPublishesIt() async throws {
         try await withOffice { office, node in
             let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))

@@ -1,6 +1,7 @@
+import TestTraits
 import Testing
 
-struct BccTests {
+@Suite(.short) struct BccTests {
     @Test func typedRecipientsGetTheEmailAndBccStaysHidden() async throws {
         try await withOffice { office, node in
             let (outbox, sam) = try await (office.openOutbox(), node.signIn("sam"))

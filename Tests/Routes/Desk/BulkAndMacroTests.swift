@@ -1,8 +1,9 @@
 import CaseClient
 import TestSupport
+import TestTraits
 import Testing
 
-struct BulkAndMacroTests {
+@Suite(.short) struct BulkAndMacroTests {
     @Test func aBulkActionWaitsForTheRateLimitRepeatsNothingAndNamesWhatFailed() async throws {
         try await withOffice { office, node in
             let listed = try await node.runCtl("case list", as: office.sam)

@@ -2,9 +2,10 @@ import CaseClient
 import Foundation
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
-struct CaseListTests {
+@Suite(.short) struct CaseListTests {
     private static let views = [
         "mine", "waiting", "all", "due", "help", "bin", "solved", "owner.eva", "queue.phones", "all;sort=newest", "all;tag=vip;sort=oldest",
         "all;priority=urgent;sort=updated", "all;channel=email", "queue.support;status=pending", "all;queue=support;assignee=eva",

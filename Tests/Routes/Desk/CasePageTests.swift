@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
 import TestSupport
+import TestTraits
 import Testing
 
-struct CasePageTests {
+@Suite(.short) struct CasePageTests {
     @Test func factsAreChangedWhereTheyStand() async throws {
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")

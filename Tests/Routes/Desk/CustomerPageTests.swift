@@ -1,8 +1,9 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 
-struct CustomerPageTests {
+@Suite(.short) struct CustomerPageTests {
     /// Mail scanners open links, so the links below a solution lead to a button.
     @Test func aLinkInAnEmailChangesNothingUntilItsButtonIsPressed() async throws {
         try await withOffice { office, node in

@@ -1,6 +1,7 @@
+import TestTraits
 import Testing
 
-struct MentionTests {
+@Suite(.short) struct MentionTests {
     @Test func aMentionReachesOnlyThoseWhoMayReadUntilTheyOpenTheCase() async throws {
         try await withOffice { office, node in
             try await node.ctl("team add sales")

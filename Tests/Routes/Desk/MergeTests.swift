@@ -1,6 +1,7 @@
+import TestTraits
 import Testing
 
-struct MergeTests {
+@Suite(.short) struct MergeTests {
     @Test func aMergeShowsOneConversationAndCanBeUndone() async throws {
         try await withOffice { office, node in
             let first = try await office.mail("Sofa late", text: "It was to come on Friday.")

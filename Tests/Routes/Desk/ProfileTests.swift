@@ -1,6 +1,7 @@
+import TestTraits
 import Testing
 
-struct ProfileTests {
+@Suite(.short) struct ProfileTests {
     private let number = "+46701740612"
 
     @Test func anAddedNumberBringsItsCasesWhichCanThenBeAnsweredByEmail() async throws {

@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 
 /// A text reaches only the people whom the agent meant, and an email shows its real sender.
-struct RecipientTests {
+@Suite(.short) struct RecipientTests {
     @Test func aCcThatIsStruckOutOrArrivesUnseenGetsNoSolution() async throws {
         try await withOffice { office, node in
             try await office.openOutbox()

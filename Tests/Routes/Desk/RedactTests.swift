@@ -1,7 +1,8 @@
 import ProcessSupport
+import TestTraits
 import Testing
 
-struct RedactTests {
+@Suite(.short) struct RedactTests {
     @Test func onlyASupervisorRedactsAndOnlyAfterConfirming() async throws {
         try await withOffice { office, node in
             let id = try await office.open("Dark hall")

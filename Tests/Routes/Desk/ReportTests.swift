@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
 import ProcessSupport
+import TestTraits
 import Testing
 
-struct ReportTests {
+@Suite(.short) struct ReportTests {
     @Test func aSupervisorFindsLastWeeksSlowestQueueAndTheBusiestHour() async throws {
         try await withNode { node in
             try await workLastTuesday(node)

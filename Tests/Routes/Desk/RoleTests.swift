@@ -1,6 +1,7 @@
+import TestTraits
 import Testing
 
-struct RoleTests {
+@Suite(.short) struct RoleTests {
     @Test func aReviewStaysInternalAndAWithdrawnCaseIsKept() async throws {
         try await withOffice { office, node in
             try await node.ctl("agent add rita --role reviewer --team support")

@@ -1,6 +1,7 @@
+import TestTraits
 import Testing
 
-struct SavedViewTests {
+@Suite(.short) struct SavedViewTests {
     @Test func aFilteredListIsSavedForItsOwnerRenamedAndDeleted() async throws {
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")

@@ -2,9 +2,10 @@ import CaseClient
 import CaseServer
 import Foundation
 import ProcessSupport
+import TestTraits
 import Testing
 
-struct SearchTests {
+@Suite(.short) struct SearchTests {
     @Test func anArchivedCaseIsFoundButIsInNoListOfWork() async throws {
         try await withOffice { office, node in
             try await node.ctl(

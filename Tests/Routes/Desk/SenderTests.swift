@@ -1,8 +1,9 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 
-struct SenderTests {
+@Suite(.short) struct SenderTests {
     private let ben = "Ben <ben@kund.example>"
 
     @Test func anAddressAddedToTheProfileSpeaksForTheCustomer() async throws {

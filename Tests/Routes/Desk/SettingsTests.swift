@@ -1,15 +1,16 @@
 import CaseClient
 import HTTPTypes
-import Hummingbird
-import NIOCore
-import TestSupport
 import HTTPTypes
 import Hummingbird
+import Hummingbird
+import NIOCore
 import NIOCore
 import TestSupport
+import TestSupport
+import TestTraits
 import Testing
 
-struct SettingsTests {
+@Suite(.short) struct SettingsTests {
     @Test func aRefusedFormKeepsItsValuesAndSavesNothing() async throws {
         try await withNode { node in
             let mia = try await openSettings(node)

@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 
 /// The setup link, invitations, and the sign-in links of staff and customers.
-struct SignInTests {
+@Suite(.short) struct SignInTests {
     @Test func theSetupLinkCreatesOnlyTheFirstAccount() async throws {
         try await withNode { node in
             let (eva, secret) = (Session(node), try require(node.node.setupSecret))

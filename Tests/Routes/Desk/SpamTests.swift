@@ -1,6 +1,7 @@
+import TestTraits
 import Testing
 
-struct SpamTests {
+@Suite(.short) struct SpamTests {
     @Test func markingSpamBlocksTheSenderUntilStaffUndoIt() async throws {
         try await withOffice { office, node in
             let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))

@@ -1,7 +1,8 @@
 import TestSupport
+import TestTraits
 import Testing
 
-struct StepTests {
+@Suite(.short) struct StepTests {
     @Test func stepsWorkWithoutScripts() async throws {
         try await withOffice { office, node in
             let (sam, id) = try await (node.signIn("sam"), office.mail("Buy now"))

@@ -1,6 +1,7 @@
+import TestTraits
 import Testing
 
-struct SuggestionTests {
+@Suite(.short) struct SuggestionTests {
     @Test func onlyAPublicArticleIsQuotedInAReply() async throws {
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")

@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 
 /// Cases reach somebody who can answer them, and none waits for ever.
-struct WorkingDayTests {
+@Suite(.short) struct WorkingDayTests {
     @Test func anOverdueCaseAlertsASupervisorAndStaysWithItsOwner() async throws {
         try await withOffice { office, node in
             try await node.ctl("agent add bea --role supervisor")

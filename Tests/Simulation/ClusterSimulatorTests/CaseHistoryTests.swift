@@ -2,10 +2,11 @@ import CaseModel
 import ClusterSimulator
 import HistoryChecker
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests the checker with valid and invalid histories of one case.
-@Suite struct CaseHistoryTests {
+@Suite(.short) struct CaseHistoryTests {
     private typealias Step = Operation<CaseInput, CaseOutput>
 
     private static let id = CaseID(tick: 5_000_000, shard: ShardID(1), sequence: 1)

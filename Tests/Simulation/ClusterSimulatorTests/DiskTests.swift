@@ -1,9 +1,10 @@
 import DiskSimulator
 import Primitives
 import ReplicationLog
+import TestTraits
 import Testing
 
-@Suite struct SimulatedDiskTests {
+@Suite(.short) struct SimulatedDiskTests {
     private let disk = SimulatedDisk()
 
     private func write(_ text: String, to file: any LogFile, at offset: UInt64) throws {

@@ -2,13 +2,14 @@ import CaseDirectory
 import DirectorySupport
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 /// Goal: however machines start, crash and lose their disks, with `--bootstrap` left on, no cluster
 /// is founded beside another, and no two disks get one id.
 /// Method: the server's rules decide. Each greeting, request and response is a step of its own, and
 /// the machines take their steps in random order.
-@Suite struct FoundingTests {
+@Suite(.short) struct FoundingTests {
     @Test func lostDisksFoundNoSecondCluster() {
         var (refounded, rejoined) = (0, 0)
         for seed in Seeds.scaled(1...150) {

@@ -1,6 +1,7 @@
 import ClusterSimulator
 import HistoryChecker
 import Primitives
+import TestTraits
 import Testing
 
 /// A register, the simplest model that can show every kind of violation.
@@ -51,7 +52,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
     Step(.read, value, from: from, to: to)
 }
 
-@Suite struct KnownGoodHistories {
+@Suite(.short) struct KnownGoodHistories {
     @Test func emptyHistoryIsLinearizable() { #expect(verdict([]) == .linearizable) }
 
     @Test func sequentialHistoryIsLinearizable() {
@@ -91,7 +92,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
     }
 }
 
-@Suite struct KnownBadHistories {
+@Suite(.short) struct KnownBadHistories {
     private func isViolated(_ history: [Step]) -> Bool {
         if case .violated = verdict(history) { true } else { false }
     }
@@ -157,7 +158,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
 
 /// Compares the checker with a brute-force search, which tries every order with every subset of the
 /// operations whose outcome is unknown.
-@Suite struct AgainstBruteForce {
+@Suite(.short) struct AgainstBruteForce {
     @Test(arguments: UInt64(1)...400)
     func agreesWithBruteForce(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -201,7 +202,7 @@ private func read(_ value: Int, _ from: Int64, _ to: Int64) -> Step {
     }
 }
 
-@Test func reportsUndecidedAtTheStepLimit() {
+@Test(.short) func reportsUndecidedAtTheStepLimit() {
     // Many concurrent writes and a read that matches none of them force the checker to try every
     // order.
     let writes = (1...30).map { write($0, 0, 100) }

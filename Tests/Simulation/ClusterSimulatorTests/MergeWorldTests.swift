@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import ClusterSimulator
 
 /// Runs a short world in which cases are merged, as it is and with a planted fault.
-@Suite struct MergeWorldTests {
+@Suite(.short) struct MergeWorldTests {
     /// A test goes through these until it has met its occasion, which the first few have.
     private static let seeds: ClosedRange<UInt64> = 1...20
 

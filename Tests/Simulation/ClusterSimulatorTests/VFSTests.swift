@@ -6,6 +6,7 @@ import Primitives
 import RaftCore
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 /// A simulated machine. Its name must be unique across tests.
@@ -27,7 +28,7 @@ private final class Machine {
 
 /// Tests SQLite on the simulated disk. In the crash tests, each transaction inserts one row,
 /// numbered by `n`. A crash may lose the latest rows, but must leave no gaps.
-@Suite struct VFSTests {
+@Suite(.short) struct VFSTests {
     private func open(_ machine: Machine) throws -> DatabaseQueue {
         let uri = "file:/\(machine.name)/db.sqlite?vfs=\(SimulatedVFS.name)"
         return try DatabaseQueue(path: uri)

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import ClusterSimulator
 
 /// Runs short simulations. Deploy/Scripts/simulate runs long ones with new seeds.
-@Suite struct WorldTests {
+@Suite(.short) struct WorldTests {
     private func run(_ seed: UInt64) throws -> WorldReport {
         var options = WorldOptions(seed: seed)
         options.busyTime = 4_000_000

@@ -1,12 +1,13 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 
 /// Goal: erased data leaves all files of every running node. A node that was
 /// down removes it after restarting. Other data is kept.
 /// Method: run three real nodes, with one down during the erasure, and search every file in their
 /// data directories.
-@Suite(.serialized, .timeLimit(.minutes(5)))
+@Suite(.short, .timeLimit(.minutes(5)))
 struct ErasureTests {
     /// Strings that must be gone after the erasure. They appear in the mail's header, subject and
     /// body, and in staff messages.

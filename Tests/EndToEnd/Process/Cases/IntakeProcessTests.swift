@@ -2,6 +2,7 @@ import CaseClient
 import Foundation
 import Primitives
 import ProcessSupport
+import TestTraits
 import Testing
 
 @testable import casebench
@@ -12,7 +13,7 @@ import Testing
 /// compare the node's contents with the responses. Requires CASECLUSTER_SHARED, the folder that
 /// holds `intake/mail`. If the variable is set, the folder must exist.
 @Suite(
-    .serialized,
+    .short,
     .enabled(if: SampleMails.shared != nil, "CASECLUSTER_SHARED names no folder with mails"),
     .timeLimit(.minutes(3))
 )

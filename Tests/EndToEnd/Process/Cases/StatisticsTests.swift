@@ -2,6 +2,7 @@ import CaseClient
 import Foundation
 import Primitives
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Goal: the statistics match the case histories, despite crashes and archiving.
@@ -9,7 +10,7 @@ import Testing
 /// every second. A script recomputes the statistics from the output of `casectl export`. Requires
 /// the Python interpreter named by CASECLUSTER_PYTHON.
 @Suite(
-    .serialized,
+    .short,
     .enabled(if: Checkout.python != nil, "CASECLUSTER_PYTHON names no Python"),
     .timeLimit(.minutes(3))
 )

@@ -2,10 +2,11 @@ import CaseClient
 import Foundation
 import Primitives
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Tests joining and replacing real nodes under client load.
-@Suite(.serialized, .timeLimit(.minutes(5)))
+@Suite(.short, .timeLimit(.minutes(5)))
 struct MembershipTests {
     /// Makes a node constantly start new log segments, discard old ones and write checkpoints.
     static let smallLimits = [

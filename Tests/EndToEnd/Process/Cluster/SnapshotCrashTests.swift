@@ -3,13 +3,14 @@ import Foundation
 import Glibc
 import Primitives
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Goal: a follower that needs a snapshot catches up under load, even if it is killed during
 /// transfer and installation. Its rows then match the other replicas.
 /// Method: pause the follower with SIGSTOP until the others have compacted their logs. Time the
 /// kills by watching its directory. Every kill after the first also discards unsynced data.
-@Suite(.serialized, .timeLimit(.minutes(10)))
+@Suite(.short, .timeLimit(.minutes(10)))
 struct SnapshotCrashTests {
     static let shards = 2
     /// Retains only about five comments per group in the log, so that a follower soon needs a

@@ -1,9 +1,10 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 
 /// Tests that a write to any of three real nodes is visible on all of them, even if a node crashes.
-@Suite(.serialized, .timeLimit(.minutes(5)))
+@Suite(.short, .timeLimit(.minutes(5)))
 struct ThreeNodeTests {
     @Test func everyNodeTakesEveryCall() async throws {
         let nodes = try await LocalCluster(["--shards", "4"])

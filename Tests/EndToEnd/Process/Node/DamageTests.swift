@@ -2,13 +2,14 @@ import CaseClient
 import Foundation
 import Primitives
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Goal: a node recovers from a torn write without losing acknowledged data. If durable data is
 /// damaged, it refuses to start and reports the file and offset.
 /// Method: kill a node under load, copy its directory, damage each copy in one place and start it.
 /// The log's own tests cover every offset, while these tests cover the whole process.
-@Suite(.serialized, .timeLimit(.minutes(3)))
+@Suite(.short, .timeLimit(.minutes(3)))
 struct DamageTests {
     /// The number of positions at which the test truncates the log's last writes.
     static let tailCuts = 24

@@ -2,10 +2,11 @@ import CaseClient
 import Foundation
 import HTTP2Server
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Tests unauthenticated connections to a node's listeners, and certificate renewal for the web UI.
-@Suite(.serialized, .timeLimit(.minutes(2)))
+@Suite(.short, .timeLimit(.minutes(2)))
 struct EdgeTests {
     /// Goal: idle and slow connections do not lock users out, break the node's log or crash the
     /// node.

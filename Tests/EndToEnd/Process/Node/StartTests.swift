@@ -3,13 +3,14 @@ import CaseServer
 import Foundation
 import Glibc
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Goal: a node starts without options and stops cleanly. It rejects unusable data with a specific
 /// error and leaves that data unchanged.
 /// Method: run the real program, check its exit code and output, and compare the directory before
 /// and after.
-@Suite(.serialized, .timeLimit(.minutes(2)))
+@Suite(.short, .timeLimit(.minutes(2)))
 struct StartTests {
     static let configurationCode: Int32 = 78
 

@@ -1,9 +1,10 @@
 import CaseClient
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Plays somebody's own AI agent, with a token, against a real node.
-@Suite(.serialized, .timeLimit(.minutes(2)))
+@Suite(.short, .timeLimit(.minutes(2)))
 struct AIAgentTests {
     private let answer = "Switch the router off for ten seconds."
 

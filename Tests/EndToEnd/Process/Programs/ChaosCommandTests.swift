@@ -1,9 +1,10 @@
 import Foundation
 import Glibc
 import ProcessSupport
+import TestTraits
 import Testing
 
-@Suite(.serialized, .timeLimit(.minutes(2)))
+@Suite(.short, .timeLimit(.minutes(2)))
 struct ChaosCommandTests {
     /// Negative control: a node that does not sync must lose data. This proves that the plans with
     /// power cuts can detect a missing sync.

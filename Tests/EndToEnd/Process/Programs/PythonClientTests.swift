@@ -1,6 +1,7 @@
 import CaseClient
 import Foundation
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Goal: a client can use a node with only the committed .proto files and the standard gRPC
@@ -9,7 +10,7 @@ import Testing
 /// checks its report. Requires a Python with `grpcio` and `grpcio-tools`, named by
 /// CASECLUSTER_PYTHON.
 @Suite(
-    .serialized,
+    .short,
     .enabled(
         if: Checkout.python != nil,
         "CASECLUSTER_PYTHON names no Python with grpcio and grpcio-tools"

@@ -1,10 +1,11 @@
 import CaseClient
 import Foundation
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Tests the exit codes and output of the real command-line program.
-@Suite(.serialized, .timeLimit(.minutes(2))) struct TerminalTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct TerminalTests {
     private let options: NodeProcess.Options
 
     init() throws { options = try NodeProcess.Options(["--shards", "2"], hasTLS: true) }

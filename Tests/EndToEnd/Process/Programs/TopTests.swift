@@ -1,10 +1,11 @@
 import Foundation
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Goal: `casectl cluster top` shows the state of three real nodes, as a live view in a terminal
 /// and as printed samples otherwise.
-@Suite(.serialized, .timeLimit(.minutes(3)))
+@Suite(.short, .timeLimit(.minutes(3)))
 struct TopTests {
     private struct Sample: Decodable {
         struct Node: Decodable {

@@ -2,10 +2,11 @@ import Foundation
 import Glibc
 import Primitives
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Tests the helpers that the other process tests rely on.
-@Suite(.timeLimit(.minutes(1)))
+@Suite(.short, .timeLimit(.minutes(1)))
 struct SupportTests {
     @Test func aChildEndsWithItsCodeOrItsSignal() async throws {
         let shell = { (words: String) in ChildProcess.Options("sh", ["-c", words]) }

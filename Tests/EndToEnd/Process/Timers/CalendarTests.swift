@@ -1,6 +1,7 @@
 import CaseClient
 import Primitives
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Goal: with default settings, a case closes after exactly seven days of cluster time and is
@@ -8,7 +9,7 @@ import Testing
 /// time.
 /// Method: run three nodes under libfaketime, and jump their clocks to shortly before each expected
 /// event.
-@Suite(.serialized, .timeLimit(.minutes(10)))
+@Suite(.short, .timeLimit(.minutes(10)))
 struct CalendarTests {
     /// The furthest that the test moves the clocks in one jump, in hours. The default jumps over
     /// nights that the test does not check. Set it to 12 to run the nightly job for every night.

@@ -2,11 +2,12 @@ import CaseClient
 import Foundation
 import Primitives
 import ProcessSupport
+import TestTraits
 import Testing
 
 /// Tests the coordinator's timers on three real nodes. One node is killed while overdue cases are
 /// being closed.
-@Suite(.serialized, .timeLimit(.minutes(10)))
+@Suite(.short, .timeLimit(.minutes(10)))
 struct TimerTests {
     /// The number of cases that become due together.
     private static let dueCases = TestSize.number("CASECLUSTER_DUE_CASES", else: 2_000)

@@ -1,7 +1,8 @@
 import CommonMark
+import TestTraits
 import Testing
 
-@Suite struct MarkdownTests {
+@Suite(.short) struct MarkdownTests {
     static let article = """
         # Restart it
 

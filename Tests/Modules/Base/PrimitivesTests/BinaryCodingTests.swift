@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: values survive a round trip, and no input makes the reader trap or allocate unbounded
 /// memory.
-@Suite struct BinaryCodingTests {
+@Suite(.short) struct BinaryCodingTests {
     @Test(arguments: [
         UInt64(0), 1, 127, 128, 16_383, 16_384, UInt64(UInt32.max), UInt64.max >> 1, .max,
     ])

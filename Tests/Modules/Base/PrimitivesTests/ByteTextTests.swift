@@ -1,8 +1,9 @@
 import Primitives
+import TestTraits
 import Testing
 
 /// Strings are compared and hashed by their bytes, regardless of Unicode equivalence.
-@Suite struct ByteTextTests {
+@Suite(.short) struct ByteTextTests {
     private struct Key: Hashable {
         let text: String
         static func == (left: Key, right: Key) -> Bool { left.text.hasSameBytes(as: right.text) }

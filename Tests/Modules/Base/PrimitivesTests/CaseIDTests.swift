@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests that misheard or mistyped case IDs are detected, and that a shard never issues the same ID
 /// twice.
-@Suite struct CaseIDTests {
+@Suite(.short) struct CaseIDTests {
     @Test func idsKeepTheirTimeAndOrderFrom2000Until2348() {
         let seconds: [Int64] = [946_684_800, 1_262_304_000, 1_798_761_600, 11_928_470_400]
         let times = seconds.map { Timestamp(millisecondsSince1970: $0 * 1_000) }

@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests the checksums against published test vectors. Also tests this implementation's additions:
 /// processing eight bytes at a time, seeding, and input from any sequence.
-@Suite struct ChecksumTests {
+@Suite(.short) struct ChecksumTests {
     /// The vectors come from RFC 3720, appendix B.4, plus the check value from the CRC catalogue.
     @Test func crc32cKnownAnswers() {
         #expect(CRC32C.checksum("123456789".utf8) == 0xE306_9283)

@@ -1,7 +1,8 @@
 import Primitives
+import TestTraits
 import Testing
 
-@Suite struct HostAddressTests {
+@Suite(.short) struct HostAddressTests {
     @Test(arguments: [
         ("192.0.2.1", "192.0.2.1"), ("::ffff:192.0.2.1", "192.0.2.1"),
         ("2001:DB8:0:7::1", "2001:db8:0:7:0:0:0:0/64"),

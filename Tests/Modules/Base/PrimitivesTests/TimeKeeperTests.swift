@@ -1,7 +1,8 @@
 import Primitives
+import TestTraits
 import Testing
 
-@Suite struct TimeKeeperTests {
+@Suite(.short) struct TimeKeeperTests {
     private static let start = Timestamp(rawValue: 1_900_000_000_000)
 
     private func at(_ milliseconds: Int64) -> Timestamp {

@@ -1,7 +1,8 @@
 import Primitives
+import TestTraits
 import Testing
 
-@Suite struct TimeTests {
+@Suite(.short) struct TimeTests {
     @Test(arguments: [
         (Int64(0), "1970-01-01T00:00:00.000Z"),
         (-1, "1969-12-31T23:59:59.999Z"),

@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Translations
 
-@Suite struct LanguageTests {
+@Suite(.short) struct LanguageTests {
     static let polish = #"""
         # A comment.
         msgid ""

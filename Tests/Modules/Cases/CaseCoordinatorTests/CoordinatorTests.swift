@@ -2,13 +2,14 @@ import CaseModel
 import DirectorySupport
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseCoordinator
 @testable import CaseDirectory
 @testable import NaiveShard
 
-@Suite struct SweepTests {
+@Suite(.short) struct SweepTests {
     /// Goal: the coordinator tells a shard to fire its timers (a "sweep") within 1 s of their due
     /// time, never early, and sends no needless requests.
     /// Method: add cases with random due times, some earlier than the shard's first due time.
@@ -130,7 +131,7 @@ import Testing
     }
 }
 
-@Suite struct CoordinatorFailoverTests {
+@Suite(.short) struct CoordinatorFailoverTests {
     /// Goal: despite losses and failovers, each case closes once and not early, and nightly jobs
     /// run in order and only once. All work completes after the faults end.
     /// Method: inject losses, delays, elections, stale coordinators and clock jumps, then run
@@ -285,7 +286,7 @@ import Testing
 }
 
 /// Drives the coordinator step by step with responses that the simulation rarely produces.
-@Suite struct CoordinatorStepTests {
+@Suite(.short) struct CoordinatorStepTests {
     private func tick(_ cluster: TestCluster) -> CoordinatorEvent {
         .tick(now: cluster.now, state: cluster.state, zone: .utc)
     }
@@ -357,7 +358,7 @@ import Testing
     }
 }
 
-@Suite struct NightSimulationTests {
+@Suite(.short) struct NightSimulationTests {
     /// Builds the Central European zone rules by hand, so that these tests need no zone files.
     static func stockholm() throws -> ZoneRules {
         let footer = "CET-1CEST,M3.5.0,M10.5.0/3"
@@ -459,7 +460,7 @@ import Testing
     }
 }
 
-@Suite struct RetryQueueTests {
+@Suite(.short) struct RetryQueueTests {
     @Test func firstComeFirstServedWithinTheLimit() {
         var slots = RetryQueue<Int>(limit: 2)
         var attempts: UInt64 = 0

@@ -2,6 +2,7 @@ import CaseModel
 import DirectorySupport
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseCoordinator
@@ -11,7 +12,7 @@ import Testing
 /// Goal: no agent exceeds their case limit, and free agents get waiting cases in order.
 /// Method: simulate a coordinator, shards and agents on one clock. Messages get lost, deposed
 /// coordinators keep running for a while, and agents claim cases concurrently.
-@Suite struct DispatchTests {
+@Suite(.short) struct DispatchTests {
     private static let agents = ["anna", "bo", "cid"].map { PrincipalID($0) }
     private static let maximum = 3
 

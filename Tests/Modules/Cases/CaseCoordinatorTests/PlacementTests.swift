@@ -2,13 +2,14 @@ import CaseModel
 import DirectorySupport
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseCoordinator
 @testable import CaseDirectory
 
 /// Tests replica placement as members join, leave and are replaced.
-@Suite struct PlacementTests {
+@Suite(.short) struct PlacementTests {
     private func ids(_ numbers: [UInt64]) -> [NodeID] { numbers.map { NodeID($0) } }
 
     /// Applies the coordinator's proposed placements, and reports each move as complete, as the

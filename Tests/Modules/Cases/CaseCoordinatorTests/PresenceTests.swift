@@ -2,6 +2,7 @@ import CaseModel
 import DirectorySupport
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseCoordinator
@@ -9,7 +10,7 @@ import Testing
 
 /// Goal: active agents keep their cases, and absent agents do not keep customers waiting.
 /// Method: nodes report agent activity to the coordinator while the test controls the clock.
-@Suite struct PresenceTests {
+@Suite(.short) struct PresenceTests {
     private struct Centre {
         static let eva = PrincipalID("eva")
         static let id = CaseID(tick: 1, shard: ShardID(0), sequence: 0)

@@ -1,12 +1,13 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseCoordinator
 @testable import CaseDirectory
 
-@Suite struct SkewTests {
+@Suite(.short) struct SkewTests {
     /// A shard with one due case and a clock that is behind the coordinator's.
     private struct SlowShard {
         var skew: TimeSpan

@@ -1,12 +1,13 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
 /// Tests the admin permission, staff addresses, the first account and the renewal of sessions.
-@Suite struct AccessTests {
+@Suite(.short) struct AccessTests {
     private let eva = PrincipalID("eva")
     private let sam = PrincipalID("sam")
 

@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct ArticleTests {
+@Suite(.short) struct ArticleTests {
     private var cluster = TestCluster.founded()
     private let eva = PrincipalID("eva")
     private let sam = PrincipalID("sam")

@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct BlockedSenderTests {
+@Suite(.short) struct BlockedSenderTests {
     private static let caseID = CaseID(tick: 5_000_000, shard: ShardID(0), sequence: 1)
     private var cluster = TestCluster.founded()
 

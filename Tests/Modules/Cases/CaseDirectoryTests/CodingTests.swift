@@ -1,12 +1,13 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
 /// Tests encoding round trips and the decoding of invalid bytes.
-@Suite struct CodingTests {
+@Suite(.short) struct CodingTests {
     static let epoch = Epoch(incarnation: 2, term: Term(300))
     static let node = NodeID(7)
 
@@ -169,7 +170,7 @@ import Testing
     }
 }
 
-@Suite struct RecordTests {
+@Suite(.short) struct RecordTests {
     private func rows() -> [(SystemRecordKey, [UInt8])] {
         var cluster = TestCluster.founded()
         cluster.ask(.putPrincipal(.agent("anna")), key: "k")

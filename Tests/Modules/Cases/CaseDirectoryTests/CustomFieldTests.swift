@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct CustomFieldTests {
+@Suite(.short) struct CustomFieldTests {
     private var cluster = TestCluster.founded()
 
     @Test mutating func aNewFieldComesLastAndAChangeKeepsItsKindAndPosition() throws {

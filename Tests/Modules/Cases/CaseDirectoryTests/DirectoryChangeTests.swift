@@ -1,12 +1,13 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
 /// Tests the directory's audit chain.
-@Suite struct DirectoryChangeTests {
+@Suite(.short) struct DirectoryChangeTests {
     private func changes(_ cluster: TestCluster) throws -> [DirectoryChangeRecord] {
         try cluster.rows.filter { $0.key.kind == DirectoryChangeRecord.recordKind }
             .sorted { $0.key.key < $1.key.key }

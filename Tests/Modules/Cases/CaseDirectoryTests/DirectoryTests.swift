@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct DirectoryTests {
+@Suite(.short) struct DirectoryTests {
     @Test func teamsAndQueues() {
         var cluster = TestCluster.founded()
         let before = cluster.state.directoryVersion
@@ -338,7 +339,7 @@ import Testing
     }
 }
 
-@Suite struct OwnerNoticeTests {
+@Suite(.short) struct OwnerNoticeTests {
     private let anna = PrincipalID("anna")
 
     @Test func everyShardIsNotifiedOfOwnerGoneAndBack() throws {

@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct FoundingTests {
+@Suite(.short) struct FoundingTests {
     @Test func oneNodeHoldsEveryShard() throws {
         let cluster = TestCluster.founded(shards: 16)
         let state = cluster.state
@@ -84,7 +85,7 @@ import Testing
     }
 }
 
-@Suite struct MemberTests {
+@Suite(.short) struct MemberTests {
     @Test func addUpdateRemove() {
         var cluster = TestCluster.founded(nodes: 1)
         let version = cluster.state.mapVersion
@@ -243,7 +244,7 @@ import Testing
     }
 }
 
-@Suite struct EpochTests {
+@Suite(.short) struct EpochTests {
     @Test func anOlderCoordinatorIsFencedOff() {
         var cluster = TestCluster.founded()
         cluster.term = Term(5)

@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct IdempotencyTests {
+@Suite(.short) struct IdempotencyTests {
     private let team = SystemCommand.putTeam(TeamRecord(id: TeamID("x")))
 
     @Test func repeatedKeyReturnsTheFirstResultWithoutEffect() throws {

@@ -2,11 +2,12 @@ import CaseAPI
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct IntegrationTests {
+@Suite(.short) struct IntegrationTests {
     private var cluster = TestCluster.founded(shards: 2)
     private var positions: [UInt64]? { cluster.state.webhook("crm")?.progress.positions }
 

@@ -2,11 +2,12 @@ import CaseAPI
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct MacroTests {
+@Suite(.short) struct MacroTests {
     private var cluster = TestCluster.founded()
 
     private func macro(_ text: String, _ steps: MacroStep...) -> SystemCommand {

@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct ModelEndpointTests {
+@Suite(.short) struct ModelEndpointTests {
     @Test func onlyTheStoredSettingsHoldASealedKey() throws {
         var settings = ClusterSettings()
         try settings.set("embedding-url", to: "https://a.example/v1/")

@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct NightRecordTests {
+@Suite(.short) struct NightRecordTests {
     @Test func nightlyJobFinishesOnlyWhenAllShardsAreDone() throws {
         var cluster = TestCluster.founded(shards: 2)
         cluster.advance(.seconds(100))

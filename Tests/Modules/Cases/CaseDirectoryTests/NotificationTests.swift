@@ -2,10 +2,11 @@ import CaseDirectory
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests the switch for email notifications, and the interval between two emails.
-@Suite struct NotificationTests {
+@Suite(.short) struct NotificationTests {
     private let anna = PrincipalID("anna")
     private var cluster = TestCluster.founded()
 

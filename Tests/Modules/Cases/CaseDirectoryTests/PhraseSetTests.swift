@@ -1,8 +1,9 @@
 import CaseDirectory
 import TestSupport
+import TestTraits
 import Testing
 
-@Suite struct PhraseSetTests {
+@Suite(.short) struct PhraseSetTests {
     private func set(_ phrases: [String]) -> PhraseSet {
         PhraseSet(phrases.enumerated().map { ($1, $0) })
     }

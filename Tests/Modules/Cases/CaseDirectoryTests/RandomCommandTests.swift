@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct RandomCommandTests {
+@Suite(.short) struct RandomCommandTests {
     static let people = ["anna", "bo", "eva", "root", "kund"]
     static let teams = ["default", "a", "b"]
     static let queues = ["default", "q", "r"]

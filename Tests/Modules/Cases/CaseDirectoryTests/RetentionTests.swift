@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct RetentionTests {
+@Suite(.short) struct RetentionTests {
     private static func set(_ period: String) -> SystemCommand {
         .setSettings([NamedValue("erase-after", period)])
     }

@@ -2,11 +2,12 @@ import CaseAPI
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct SavedViewTests {
+@Suite(.short) struct SavedViewTests {
     private var cluster = TestCluster.founded()
     private let eva = PrincipalID("eva")
     private let bo = PrincipalID("bo")

@@ -2,12 +2,13 @@ import CaseModel
 import DirectorySupport
 import Foundation
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
 /// Tests opening hours, from parsing their text to computing service level deadlines.
-@Suite struct ServiceHoursTests {
+@Suite(.short) struct ServiceHoursTests {
     private static func hours(
         _ text: String,
         holidays: [String] = [],

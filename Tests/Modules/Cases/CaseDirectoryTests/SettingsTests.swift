@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct SettingsTests {
+@Suite(.short) struct SettingsTests {
     @Test func theTableAndItsDefaults() {
         let rendered = ClusterSettings().rendered.map { "\($0.name)=\($0.value)" }
         #expect(
@@ -144,7 +145,7 @@ import Testing
     }
 }
 
-@Suite struct NameTests {
+@Suite(.short) struct NameTests {
     /// Two different valid IDs must never be canonically equivalent in Unicode. Shards compare
     /// owner IDs as Swift strings, which would treat them as equal.
     @Test func noTwoAllowedScalarsAreEquivalent() {

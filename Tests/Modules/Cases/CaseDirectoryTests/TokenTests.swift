@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct TokenTests {
+@Suite(.short) struct TokenTests {
     private let anna = PrincipalID("anna")
 
     private func cluster() -> TestCluster {

@@ -2,11 +2,12 @@ import CaseAPI
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct TriggerTests {
+@Suite(.short) struct TriggerTests {
     private var cluster = TestCluster.founded()
 
     init() {

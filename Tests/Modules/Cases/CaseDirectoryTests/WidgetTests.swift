@@ -1,11 +1,12 @@
 import CaseModel
 import DirectorySupport
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct WidgetTests {
+@Suite(.short) struct WidgetTests {
     private var cluster = TestCluster.founded()
 
     @Test mutating func aWidgetIsStoredInCanonicalFormAndKeepsItsKey() throws {

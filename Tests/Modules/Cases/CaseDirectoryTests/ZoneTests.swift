@@ -1,11 +1,12 @@
 import DirectorySupport
 import Foundation
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseDirectory
 
-@Suite struct CivilDayTests {
+@Suite(.short) struct CivilDayTests {
     @Test func everyDayOfThreeCenturiesFollowsTheOneBefore() {
         var day = CivilDay(year: 1899, month: 12, day: 31)
         var weekday: Int64 = 0  // A Sunday.
@@ -29,7 +30,7 @@ import Testing
     }
 }
 
-@Suite struct PosixZoneTests {
+@Suite(.short) struct PosixZoneTests {
     private func zone(_ text: String) throws -> PosixZone {
         try PosixZone(parsing: Array(text.utf8))
     }
@@ -77,7 +78,7 @@ import Testing
     }
 }
 
-@Suite struct ZoneRulesTests {
+@Suite(.short) struct ZoneRulesTests {
     @Test func stockholmRuleMatchesKnownTransitions() throws {
         let bytes = ZoneFiles.build(offsets: [3_600, 7_200], footer: "CET-1CEST,M3.5.0,M10.5.0/3")
         let zone = try ZoneRules(tzif: bytes)
@@ -276,7 +277,7 @@ import Testing
     }
 }
 
-@Suite struct MachineZoneTests {
+@Suite(.short) struct MachineZoneTests {
     static let names = [
         "Europe/Stockholm", "Europe/Dublin", "America/New_York", "America/Sao_Paulo",
         "America/St_Johns", "America/Nuuk", "Australia/Lord_Howe", "Australia/Sydney",

@@ -1,9 +1,10 @@
 import CaseJSON
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
-struct TranscodingTests {
+@Suite(.short) struct TranscodingTests {
     private func read(_ json: some Collection<UInt8>, as name: Substring) throws -> [UInt8] {
         try Array(json).withUnsafeBytes { try APISchema.shared[name].bytes(fromJSON: $0) }
     }

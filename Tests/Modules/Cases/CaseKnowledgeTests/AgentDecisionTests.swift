@@ -1,7 +1,8 @@
 import CaseKnowledge
+import TestTraits
 import Testing
 
-@Suite struct AgentDecisionTests {
+@Suite(.short) struct AgentDecisionTests {
     private typealias Article = AgentConversation.Article
 
     private let fuse = Article(id: "fuse", title: "Change a fuse")

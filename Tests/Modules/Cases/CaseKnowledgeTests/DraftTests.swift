@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import CaseKnowledge
 
-@Suite struct DraftTests {
+@Suite(.short) struct DraftTests {
     private let source = """
         Returns take 3-5 days and cost $30, or 10 % of the price. You have 14 days, and until \
         December 24 for gifts. We are open on Mondays from 9:00. Ask help@shop.example, or see \

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import CaseKnowledge
 
-struct HandOverRequestTests {
+@Suite(.short) struct HandOverRequestTests {
     @Test func everyWayOfAskingForAPersonIsRecognized() {
         let ways = Self.messages(Self.english + "\n" + Self.swedish)
         #expect(ways.count > 300)

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import CaseKnowledge
 
-struct MatcherTests {
+@Suite(.short) struct MatcherTests {
     private let articles = [
         ArticleText(title: "Returning a lamp", questions: ["Can I send it back for a refund?"]),
         ArticleText(title: "Delivery times", body: "A parcel arrives within three working days."),

@@ -1,7 +1,8 @@
 import CaseKnowledge
+import TestTraits
 import Testing
 
-@Suite struct QuestionGroupsTests {
+@Suite(.short) struct QuestionGroupsTests {
     @Test func similarQuestionsStandTogetherAndTheLargestGroupFirst() {
         let questions = [
             "Do you ship to Norway?", "Can I get a fixed IP address?", "How do I cancel?",

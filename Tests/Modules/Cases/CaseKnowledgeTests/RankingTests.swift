@@ -1,7 +1,8 @@
 import CaseKnowledge
+import TestTraits
 import Testing
 
-struct RankingTests {
+@Suite(.short) struct RankingTests {
     private static let threshold = 200
     private let delivery = ArticleText(
         title: "Delivery times",

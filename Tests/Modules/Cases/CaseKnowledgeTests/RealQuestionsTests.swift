@@ -1,9 +1,10 @@
 import CaseKnowledge
 import Foundation
+import TestTraits
 import Testing
 
 /// Measures the matcher on real customers' questions, and prints the results.
-@Suite(.enabled(if: QuestionSet.folder != nil, "needs the questions that CASECLUSTER_SHARED names"))
+@Suite(.short, .enabled(if: QuestionSet.folder != nil, "needs the questions that CASECLUSTER_SHARED names"))
 struct RealQuestionsTests {
     @Test func aBankWithFiveQuestionsAnArticle() throws {
         #expect(try QuestionSet.bank(5).evaluate("bank, 5").percent(among: 3) >= 85)

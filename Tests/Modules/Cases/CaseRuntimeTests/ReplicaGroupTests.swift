@@ -7,12 +7,13 @@ import RaftCore
 import ReplicaDriver
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import ShardRuntime
 
 /// Groups of replicas with real logs and stores, in one process.
-@Suite(.timeLimit(.minutes(2)), .serialized) struct ReplicaGroupTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct ReplicaGroupTests {
     /// Options that make replicas checkpoint and compact their logs as early as possible.
     private static let eager = GroupNode.Options(checkpointEntries: 20, retainedBytes: 500)
 

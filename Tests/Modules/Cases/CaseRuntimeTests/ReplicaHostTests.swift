@@ -8,6 +8,7 @@ import ReplicaStore
 import ReplicationLog
 import Synchronization
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import ShardRuntime
@@ -103,7 +104,7 @@ private final class EchoMachine: StateMachine {
     }
 }
 
-@Suite(.timeLimit(.minutes(1))) struct ReplicaHostTests {
+@Suite(.short, .timeLimit(.minutes(1))) struct ReplicaHostTests {
     private typealias Host = ReplicaHost<EchoMachine>
 
     /// The only replica of a single-member group, running on real threads.

@@ -8,12 +8,13 @@ import ReplicaDriver
 import ReplicaStore
 import ReplicationLog
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import ShardRuntime
 
 /// Tests the state that a replica recovers after each possible interruption.
-@Suite(.timeLimit(.minutes(1))) struct ReplicaRecoveryTests {
+@Suite(.short, .timeLimit(.minutes(1))) struct ReplicaRecoveryTests {
     private let temporary: TemporaryDirectory
     private let id = NodeID(2)
     private let three = Configuration(voters: (1...3).map { NodeID(UInt64($0)) })

@@ -3,11 +3,12 @@ import CaseModel
 import NIOCore
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import ShardRuntime
 
-@Suite struct RouteTests {
+@Suite(.short) struct RouteTests {
     /// When a failure is encoded and sent to another node, the receiver must still be able to tell
     /// whether the command may have been executed.
     @Test(arguments: [

@@ -7,11 +7,12 @@ import RaftCore
 import ReplicaStore
 import Synchronization
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import ShardRuntime
 
-@Suite struct ShardMachineTests {
+@Suite(.short) struct ShardMachineTests {
     private let shard = ShardID(0)
     private let start = Timestamp(millisecondsSince1970: 1_772_366_400_000)
     private let team = TeamID("default")

@@ -1,11 +1,12 @@
 import Foundation
 import Primitives
+import TestTraits
 import Testing
 
 @testable import casebench
 
 /// Compares the histogram's quantiles with exact ones from the sorted values.
-@Suite struct HistogramTests {
+@Suite(.short) struct HistogramTests {
     @Test(arguments: UInt64(1)...16)
     func quantilesAreWithinTheDocumentedPrecision(seed: UInt64) {
         var random = SeededGenerator(seed: seed)
@@ -62,7 +63,7 @@ import Testing
 }
 
 /// The audit must detect each kind of mismatch.
-@Suite struct AuditTests {
+@Suite(.short) struct AuditTests {
     static let run = "r1"
 
     static func line(_ sequence: Int, _ outcome: Journal.Outcome, worker: Int = 1) -> Journal.Line {
@@ -161,7 +162,7 @@ import Testing
 }
 
 /// Tests the statistics in the report.
-@Suite struct ReportTests {
+@Suite(.short) struct ReportTests {
     @Test func medianExistsOnlyIfThereAreRounds() {
         let rounds = [3, 1, 2].map { count in
             var meter = Meter()

@@ -1,11 +1,12 @@
 import ArgumentParser
 import Foundation
+import TestTraits
 import Testing
 
 @testable import casectl
 
 /// Tests casectl's help, its former names and its messages for wrong usage.
-@Suite struct CasectlHelpTests {
+@Suite(.short) struct CasectlHelpTests {
     private static func commands(
         _ command: any ParsableCommand.Type = Casectl.self
     ) -> [any ParsableCommand.Type] {
@@ -78,7 +79,7 @@ import Testing
 }
 
 /// Tests where the server and the token come from.
-@Suite final class ConnectionTests {
+@Suite(.short) final class ConnectionTests {
     private let home = NSTemporaryDirectory() + UUID().uuidString
 
     init() throws {

@@ -1,12 +1,13 @@
 import Foundation
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseClient
 @testable import casectl
 
 /// Tests casectl's table and JSON output, without a cluster.
-@Suite struct CasectlOutputTests {
+@Suite(.short) struct CasectlOutputTests {
     @Test func tableColumnsAlign() {
         var table = Table("ID", "TITLE")
         table.add("1", "one")
@@ -90,7 +91,7 @@ import Testing
 }
 
 /// Exit statuses must stay stable, because scripts depend on them.
-@Suite struct ExitStatusTests {
+@Suite(.short) struct ExitStatusTests {
     @Test(arguments: [
         (CaseClientError.Code.invalidArgument, casectl.ExitStatus.badInput), (.notFound, .notFound),
         (.aborted, .conflict), (.failedPrecondition, .refused), (.alreadyExists, .refused),
@@ -117,7 +118,7 @@ import Testing
 }
 
 /// Tests the parsing of command-line arguments.
-@Suite struct ParsingTests {
+@Suite(.short) struct ParsingTests {
     static let id = CaseID(tick: 7, shard: ShardID(3), sequence: 1).description
 
     private func action(_ arguments: [String]) throws -> CaseOperation {

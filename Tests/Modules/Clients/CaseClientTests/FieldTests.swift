@@ -1,9 +1,10 @@
 import CaseClient
 import FoundationEssentials
+import TestTraits
 import Testing
 
 /// Goal: the typed fields that users see agree with the texts and numbers on the wire.
-@Suite struct FieldTests {
+@Suite(.short) struct FieldTests {
     @Test(arguments: [1, 1_735_689_600_001, 1_900_000_000_999, Int64.max] as [Int64])
     func aDateKeepsItsMillisecond(milliseconds: Int64) {
         let read = Case.with { $0.dueAtMs = milliseconds }

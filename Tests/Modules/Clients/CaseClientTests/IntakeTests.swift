@@ -1,12 +1,13 @@
 import Foundation
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseClient
 @testable import casectl
 
 /// Tests splitting mbox files into messages.
-@Suite struct MboxTests {
+@Suite(.short) struct MboxTests {
     private let from = "From a@example.com Mon Jan  1 00:00:00 2025\n"
 
     private func split(_ text: String, bytesMax: Int = 1_000, piece: Int = 1) -> [MboxSplitter.Item]
@@ -98,7 +99,7 @@ import Testing
 }
 
 /// Tests reading incoming messages (contacts) from files and directories.
-@Suite struct ContactSourceTests {
+@Suite(.short) struct ContactSourceTests {
     @Test func walksFilesInOrderAndReportsFailures() throws {
         try Directory.with { directory in
             try FileManager.default.createDirectory(
@@ -184,7 +185,7 @@ enum Directory {
     }
 }
 
-@Suite struct SecretFileTests {
+@Suite(.short) struct SecretFileTests {
     @Test func secretFilesAreReadableOnlyByTheirOwner() throws {
         try Directory.with { directory in
             let path = "\(directory)/token"

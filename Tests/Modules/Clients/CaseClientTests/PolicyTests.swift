@@ -1,11 +1,12 @@
 import NIOCore
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseClient
 
 /// Tests the backoff and retry rules, without a network.
-@Suite struct PolicyTests {
+@Suite(.short) struct PolicyTests {
     @Test(arguments: UInt64(1)...32)
     func backoffGrowsAndStaysBounded(seed: UInt64) {
         let policy = CaseRetryPolicy(

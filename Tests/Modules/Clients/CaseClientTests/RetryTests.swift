@@ -3,10 +3,11 @@ import CaseClient
 import Primitives
 import ProcessSupport
 import RPC
+import TestTraits
 import Testing
 
 /// Tests retries over a real connection: which calls are retried, and with which idempotency key.
-@Suite struct RetryTests {
+@Suite(.short) struct RetryTests {
     static let caseID = CaseID(tick: 7, shard: ShardID(3), sequence: 1)
 
     static func receipt() -> Receipt {

@@ -1,10 +1,11 @@
 import CaseAPI
 import CaseClient
+import TestTraits
 import Testing
 
 /// Tests stale reads: the requests that the client sends, and how it handles the age in the
 /// response.
-@Suite struct StaleReadTests {
+@Suite(.short) struct StaleReadTests {
     static let record = Case.with {
         $0.id = RetryTests.caseID
         $0.version = 4

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import CaseClient
 
 /// A task that prefers a client's executor stays on the thread where responses arrive.
-@Suite struct TaskExecutorTests {
+@Suite(.short) struct TaskExecutorTests {
     @Test func callsDoNotChangeThreads() async throws {
         try await withScript([try .reply(RetryTests.receipt())]) { client, server in
             let loop = client.nodes.eventLoop

@@ -1,12 +1,13 @@
 import CaseAPI
 import RPC
+import TestTraits
 import Testing
 
 @testable import CaseClient
 
 /// Tests the feed over a real connection. It must have no gaps or duplicates, and must end on
 /// errors that a retry can't fix.
-@Suite struct WatchTests {
+@Suite(.short) struct WatchTests {
     static func event(_ number: Int, heartbeat: Bool = false) throws -> [UInt8] {
         WatchEvent.with {
             $0.resumeToken = "token-\(number)"
@@ -125,7 +126,7 @@ import Testing
 }
 
 /// Tests lists that span several pages.
-@Suite struct PagingTests {
+@Suite(.short) struct PagingTests {
     @Test func casesWalkAllPages() async throws {
         let pages = (0..<3).map { page in
             ListResponse.with {

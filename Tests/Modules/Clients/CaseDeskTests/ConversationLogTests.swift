@@ -1,10 +1,11 @@
 import CaseClient
+import TestTraits
 import Testing
 
 @testable import CaseDesk
 
 /// Goal: every message is attributed to its real author.
-@Suite struct ConversationLogTests {
+@Suite(.short) struct ConversationLogTests {
     private let log = ConversationLog(
         t: .english,
         record: Case(),

@@ -1,8 +1,9 @@
 import NIOCore
+import TestTraits
 import Testing
 import WebPages
 
-@Suite struct FormPartTests {
+@Suite(.short) struct FormPartTests {
     private static let start = """
         --b\r\nContent-Disposition: form-data; name="text"\r\n\r\nOne\r\nTwo --b\r\n\
         --b\r\ncontent-disposition: form-data; filename="a; name=%22x%22.txt"; name=file\r

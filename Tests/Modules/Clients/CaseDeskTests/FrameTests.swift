@@ -1,11 +1,12 @@
 import CaseClient
+import TestTraits
 import Testing
 import Translations
 import WebPages
 
 @testable import CaseDesk
 
-@Suite struct FrameTests {
+@Suite(.short) struct FrameTests {
     @Test func everyScriptAndStyleBelongsToAnAreaAndNoImportsFormACircle() {
         let paths = Area.sources.keys.sorted()
         let folders = Area.all.flatMap(\.folders)

@@ -1,11 +1,12 @@
 import CaseClient
 import TestSupport
+import TestTraits
 import Testing
 import WebPages
 
 @testable import CaseDesk
 
-@Suite struct MacroFieldTests {
+@Suite(.short) struct MacroFieldTests {
     private func steps(_ text: String) -> MacroSteps? {
         MacroField.steps(in: FormValues(["steps": text]))
     }

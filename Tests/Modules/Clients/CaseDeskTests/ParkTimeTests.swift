@@ -1,12 +1,13 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 import WebPages
 
 @testable import CaseDesk
 
 /// Goal: a parked case comes back at the time that the user meant, in their zone.
-@Suite struct ParkTimeTests {
+@Suite(.short) struct ParkTimeTests {
     /// A Saturday. Stockholm's clocks go forward in the night that follows.
     private static let saturday = "2030-03-30T12:00:00Z"
 

@@ -1,11 +1,12 @@
 import CaseClient
+import TestTraits
 import Testing
 import Translations
 
 @testable import CaseDesk
 
 /// Goal: every refusal is explained in the user's language, without technical terms.
-@Suite struct RefusalTests {
+@Suite(.short) struct RefusalTests {
     @Test(arguments: ErrorKind.allCases)
     func everyRefusalHasALocalizedMessage(kind: ErrorKind) {
         let error = CaseClientError(

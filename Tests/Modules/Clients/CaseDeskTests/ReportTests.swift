@@ -1,12 +1,13 @@
 import CaseClient
 import CaseLabels
+import TestTraits
 import Testing
 import Translations
 import WebPages
 
 @testable import CaseDesk
 
-struct ReportTests {
+@Suite(.short) struct ReportTests {
     private func address(_ query: [String: String]) throws -> (ReportAddress, Form) {
         var form = Form(.english, FormValues(query))
         let address = ReportAddress(&form, today: try #require(ReportDay("2028-03-01")))

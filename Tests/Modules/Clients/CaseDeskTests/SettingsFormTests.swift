@@ -1,13 +1,14 @@
 import CaseClient
 import CaseDirectory
 import Foundation
+import TestTraits
 import Testing
 import Translations
 import WebPages
 
 @testable import CaseDesk
 
-@Suite struct SettingsFormTests {
+@Suite(.short) struct SettingsFormTests {
     private let support = Queue.with {
         ($0.name, $0.team, $0.displayName) = ("support", "support", "Support")
         ($0.offerTime, $0.absentTime, $0.remindAfter, $0.silenceAfter) = ("1m", "30m", "3d", "7d")

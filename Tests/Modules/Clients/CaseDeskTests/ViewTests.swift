@@ -1,12 +1,13 @@
 import CaseClient
 import Foundation
+import TestTraits
 import Testing
 import Translations
 
 @testable import CaseDesk
 
 /// `CaseListTests` compares `CaseFilter.matches` with a real cluster.
-@Suite struct ViewTests {
+@Suite(.short) struct ViewTests {
     @Test(arguments: [
         "mine", "waiting", "solved", "all-solved", "due", "help", "bin", "queue.support",
         "view.Hot%20%2F%20now", "shared.A%2EB", "owner.eva", "find.ann%20berg",

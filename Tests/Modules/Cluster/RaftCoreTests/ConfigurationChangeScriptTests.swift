@@ -1,4 +1,5 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RaftCore
@@ -7,6 +8,7 @@ import Testing
 /// that the scripts expect.
 @Suite(
     "Configuration change scripts",
+    .short,
     .enabled(if: OracleScripts.areThere, "the oracle folder is absent")
 )
 struct ConfigurationChangeScriptTests {

@@ -1,10 +1,11 @@
 import Primitives
+import TestTraits
 import Testing
 
 @_spi(StableStorage) @testable import RaftCore
 
 /// Tests each rule that requires state to be durable before it is sent or applied.
-@Suite("Durability")
+@Suite("Durability", .short)
 struct DurabilityTests {
     @Test func voteIsSentOnlyAfterSync() throws {
         var replica = try DrivenReplica()

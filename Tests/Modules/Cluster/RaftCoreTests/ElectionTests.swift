@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RaftCore
 
-@Suite("Elections")
+@Suite("Elections", .short)
 struct ElectionTests {
     /// Raft paper, section 5.2: election timeouts are chosen at random from an interval, so they
     /// vary with the seed.

@@ -1,10 +1,11 @@
+import TestTraits
 import Testing
 
 @testable import RaftCore
 
 /// Goal: the core behaves exactly as etcd's published Raft scripts specify, message by message.
 /// Method: each script drives a cluster of cores, and the output must match exactly.
-@Suite("Interaction scripts", .enabled(if: OracleScripts.areThere, "the oracle folder is absent"))
+@Suite("Interaction scripts", .short, .enabled(if: OracleScripts.areThere, "the oracle folder is absent"))
 struct InteractionScriptTests {
     @Test(arguments: OracleScripts.names("interaction"))
     func script(name: String) throws {

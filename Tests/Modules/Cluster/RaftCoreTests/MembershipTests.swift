@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RaftCore
 
-@Suite("Membership")
+@Suite("Membership", .short)
 struct MembershipTests {
     private func change(
         _ steps: ConfigurationChange.Step...,

@@ -1,10 +1,11 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RaftCore
 
 /// Goal: commit indexes and vote results match the scripts, for both simple and joint quorums.
-@Suite("Quorum scripts", .enabled(if: OracleScripts.areThere, "the oracle folder is absent"))
+@Suite("Quorum scripts", .short, .enabled(if: OracleScripts.areThere, "the oracle folder is absent"))
 struct QuorumScriptTests {
     @Test(arguments: OracleScripts.names("quorum"))
     func script(name: String) throws {

@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RaftCore
 
-@Suite("Reads")
+@Suite("Reads", .short)
 struct ReadTests {
     private func answer(
         _ replica: inout DrivenReplica,

@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RaftCore
 
-@Suite("Replication")
+@Suite("Replication", .short)
 struct ReplicationTests {
     /// Raft paper, section 5.4.2, figure 8: an entry from an older term is not committed just
     /// because a majority stores it.

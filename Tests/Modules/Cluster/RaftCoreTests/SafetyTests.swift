@@ -1,11 +1,12 @@
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import RaftCore
 
 /// Goal: Raft's safety properties hold under all network and disk faults.
 /// Method: generate random events from a seed. The checker inspects only disks and applied entries.
-@Suite("Safety")
+@Suite("Safety", .short)
 struct SafetyTests {
     static let movesPerSeed = 4_000
 

@@ -1,11 +1,12 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RaftCore
 
 /// Goal: no message from a peer makes a replica trap, throw or violate its invariants.
 /// Method: feed random bytes to the decoder and random messages to replicas in every role.
-@Suite("Totality")
+@Suite("Totality", .short)
 struct TotalityTests {
     @Test(arguments: UInt64(1)...20)
     func decodingRandomBytesNeverTraps(seed: UInt64) {

@@ -1,9 +1,10 @@
 import Primitives
 import RaftCore
 import ReplicaDriver
+import TestTraits
 import Testing
 
-@Suite struct DriverTests {
+@Suite(.short) struct DriverTests {
     @Test func answersOnceAndOnlyWhenPersistedAndApplied() throws {
         var replica = try DrivenDriver.leadingAlone()
         replica.propose(7)

@@ -1,10 +1,11 @@
 import Primitives
 import RaftCore
 import ReplicaDriver
+import TestTraits
 import Testing
 
 /// Tests the steps by which a leader moves a group from its current members to its target members.
-@Suite struct MembershipMoveTests {
+@Suite(.short) struct MembershipMoveTests {
     /// A leader in term 1, with helpers to apply configuration changes and bring members up to
     /// date.
     private struct Leader {

@@ -1,10 +1,11 @@
 import Primitives
 import RaftCore
 import ReplicaDriver
+import TestTraits
 import Testing
 
 /// Tests membership changes, snapshots and log retention on a single driver.
-@Suite struct MembershipTests {
+@Suite(.short) struct MembershipTests {
     private func addLearner(_ id: UInt64) -> ConfigurationChange {
         ConfigurationChange(transition: .single, steps: [.init(.addLearner, NodeID(id))])
     }

@@ -1,11 +1,12 @@
 import Primitives
 import RaftCore
+import TestTraits
 import Testing
 
 @testable import ReplicaDriver
 
 /// Tests that leadership returns to the preferred leader.
-@Suite struct PreferredLeaderTests {
+@Suite(.short) struct PreferredLeaderTests {
     @Test func groupsShareSixteenTurnsHoweverManyThereAre() {
         let turns = (UInt32(0)...1_024).map { ReplicaDriver.returnTurn(of: GroupID(rawValue: $0)) }
         #expect(Set(turns) == Set(0..<16))

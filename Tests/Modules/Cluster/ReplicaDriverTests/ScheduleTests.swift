@@ -1,9 +1,10 @@
 import Primitives
 import RaftCore
 import ReplicaDriver
+import TestTraits
 import Testing
 
-@Suite struct ScheduleTests {
+@Suite(.short) struct ScheduleTests {
     /// Goal: regardless of the order in which log and store operations finish, each request
     /// completes once and acknowledged writes are durable. A read sees every write committed before
     /// it arrived, and therefore every acknowledged write.

@@ -2,11 +2,12 @@ import DiskSimulator
 import Primitives
 import RaftCore
 import ReplicationLog
+import TestTraits
 import Testing
 
 /// Tests recovery from damaged files. Durable data is never dropped silently, and a damaged
 /// unsynced tail is truncated.
-@Suite struct DamageTests {
+@Suite(.short) struct DamageTests {
     private static let limits = LogConfiguration(
         segmentBytes: 8 << 10,
         batchBytesMax: 1 << 10,

@@ -2,10 +2,11 @@ import DiskSimulator
 import Primitives
 import RaftCore
 import ReplicationLog
+import TestTraits
 import Testing
 
 /// Tests a full disk, failed syncs and log files that belong to another node or cluster.
-@Suite struct FaultTests {
+@Suite(.short) struct FaultTests {
     private let group = GroupID(rawValue: 1)
 
     /// A failed sync at any point stops the log permanently and is never retried.

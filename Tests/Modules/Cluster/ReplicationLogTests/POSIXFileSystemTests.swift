@@ -1,10 +1,11 @@
 import Glibc
 import RaftCore
 import ReplicationLog
+import TestTraits
 import Testing
 
 /// Tests the log on the real file system.
-@Suite struct POSIXFileSystemTests {
+@Suite(.short) struct POSIXFileSystemTests {
     /// A temporary directory that is deleted when the test ends.
     private final class Scratch {
         let path: String

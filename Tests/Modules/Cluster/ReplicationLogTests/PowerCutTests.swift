@@ -1,11 +1,12 @@
 import DiskSimulator
 import RaftCore
 import ReplicationLog
+import TestTraits
 import Testing
 
 /// Cuts the power at every disk operation of a workload. The workload covers segment creation,
 /// segment retirement, truncation and compaction.
-@Suite struct PowerCutTests {
+@Suite(.short) struct PowerCutTests {
     /// The outcome of a run, including the states that recovery may produce.
     private struct Run {
         /// The state at the last sync, followed by the state after each later call. Recovery must

@@ -2,9 +2,10 @@ import DiskSimulator
 import Primitives
 import RaftCore
 import ReplicationLog
+import TestTraits
 import Testing
 
-@Suite struct ReplicationLogTests {
+@Suite(.short) struct ReplicationLogTests {
     private let group = GroupID(rawValue: 7)
 
     @Test func appendsSyncsReadsAndRecovers() throws {

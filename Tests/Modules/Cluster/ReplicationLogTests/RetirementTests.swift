@@ -2,10 +2,11 @@ import DiskSimulator
 import Primitives
 import RaftCore
 import ReplicationLog
+import TestTraits
 import Testing
 
 /// Segments are retired once they hold no live records. Idle groups do not prevent this.
-@Suite struct RetirementTests {
+@Suite(.short) struct RetirementTests {
     private let busy = GroupID(rawValue: 1)
     private let quiet = GroupID(rawValue: 2)
 

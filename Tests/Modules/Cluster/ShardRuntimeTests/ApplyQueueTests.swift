@@ -1,11 +1,12 @@
 import Primitives
 import RaftCore
+import TestTraits
 import Testing
 
 @testable import ReplicaDriver
 @testable import ShardRuntime
 
-@Suite struct ApplyQueueTests {
+@Suite(.short) struct ApplyQueueTests {
     private func entries(
         _ range: ClosedRange<UInt64>,
         bytes: Int = 10,

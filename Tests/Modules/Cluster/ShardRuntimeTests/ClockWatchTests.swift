@@ -1,5 +1,6 @@
 import Primitives
 import ReplicaDriver
+import TestTraits
 import Testing
 
 @testable import ShardRuntime
@@ -9,7 +10,7 @@ private let zero = TimeSpan(milliseconds: 0)
 private func sound(_ median: Int64) -> ClockVerdict { .sound(median: .init(milliseconds: median)) }
 private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseconds: median)) }
 
-@Suite struct ClockWatchTests {
+@Suite(.short) struct ClockWatchTests {
     private let noon = Timestamp(millisecondsSince1970: 1_772_366_400_000)
     private let voters = (1...5).map { NodeID(UInt64($0)) }
 
@@ -305,7 +306,7 @@ private func off(_ median: Int64) -> ClockVerdict { .off(median: .init(milliseco
     }
 }
 
-@Suite struct ClockFollowingTests {
+@Suite(.short) struct ClockFollowingTests {
 
     private func follow(_ clock: SystemClock, ahead: TimeSpan) -> Timestamp {
         let (wall, monotonic) = (SystemClock.wall(), SystemClock.monotonicMilliseconds())

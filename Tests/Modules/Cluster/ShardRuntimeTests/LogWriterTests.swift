@@ -5,11 +5,12 @@ import ReplicaDriver
 import ReplicationLog
 import Synchronization
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import ShardRuntime
 
-@Suite struct LogWriterTests {
+@Suite(.short) struct LogWriterTests {
     private static let group = GroupID(shard: ShardID(0))
     private static let identity = LogIdentity(cluster: Array(1...16), node: NodeID(1))
 

@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import ShardRuntime
 
-@Suite struct StalenessTests {
+@Suite(.short) struct StalenessTests {
     /// Simulates a store: `shows` sets its applied index, and `hears` reports the leader's commit
     /// index. Times are in milliseconds.
     private struct Store {

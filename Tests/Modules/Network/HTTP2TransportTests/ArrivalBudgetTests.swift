@@ -2,9 +2,10 @@ import HTTP2Server
 import HTTP2Transport
 import NIOCore
 import Synchronization
+import TestTraits
 import Testing
 
-@Suite final class ArrivalBudgetTests: Sendable {
+@Suite(.short) final class ArrivalBudgetTests: Sendable {
     private static let step = ArrivalBudget.stepBytes
     private let budget = ArrivalBudget(bytesMax: 10 * step, shareBytes: 6 * step)
     private let start = NIODeadline.uptimeNanoseconds(0)

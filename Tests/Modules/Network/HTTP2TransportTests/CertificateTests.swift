@@ -1,6 +1,7 @@
 import HTTP2Server
 import HTTP2Transport
 import TestSupport
+import TestTraits
 import Testing
 
 #if canImport(Glibc)
@@ -10,7 +11,7 @@ import Darwin
 #endif
 
 /// Tests the certificate authority and its rejection of invalid input.
-@Suite struct CertificateTests {
+@Suite(.short) struct CertificateTests {
     @Test(
         arguments: [
             ("", ["a"], [], [], 1, "common name"),

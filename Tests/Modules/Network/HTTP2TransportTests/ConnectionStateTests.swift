@@ -1,11 +1,12 @@
 import NIOCore
 import Primitives
+import TestTraits
 import Testing
 
 @testable import HTTP2Transport
 
 /// Tests the connection state machine with a manual clock.
-@Suite struct ConnectionStateTests {
+@Suite(.short) struct ConnectionStateTests {
     /// Wraps the state machine in a class, so that `#expect` can call its mutating methods.
     private final class Machine {
         private var state: HTTP2StateMachine

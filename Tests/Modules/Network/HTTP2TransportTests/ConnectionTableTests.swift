@@ -1,5 +1,6 @@
 import NIOCore
 import NIOEmbedded
+import TestTraits
 import Testing
 
 @testable import HTTP2Server
@@ -7,7 +8,7 @@ import Testing
 
 /// Goal: a new connection is always admitted, and unauthenticated connections do not evict
 /// authenticated ones.
-@Suite struct ConnectionTableTests {
+@Suite(.short) struct ConnectionTableTests {
     /// A fake connection that records whether it was closed.
     private final class Connection {
         let channel = EmbeddedChannel()

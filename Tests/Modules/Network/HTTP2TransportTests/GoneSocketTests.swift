@@ -1,12 +1,13 @@
 import NIOCore
 import NIOEmbedded
+import TestTraits
 import Testing
 
 @testable import HTTP2Transport
 
 /// Tests a socket that is found closed during a write, for example after the process was suspended
 /// for a long time.
-@Suite struct GoneSocketTests {
+@Suite(.short) struct GoneSocketTests {
     /// Closes the channel during a write, like a socket that the peer has reset.
     private final class GoneOnWrite: ChannelOutboundHandler {
         typealias OutboundIn = ByteBuffer

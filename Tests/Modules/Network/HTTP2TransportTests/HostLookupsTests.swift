@@ -1,12 +1,13 @@
 import NIOCore
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import HTTP2Transport
 
 /// A DNS lookup that hangs must not block lookups of other hosts, or of the same host after it
 /// recovers.
-@Suite struct HostLookupsTests {
+@Suite(.short) struct HostLookupsTests {
     /// A fake resolver whose results and clock the test controls.
     private final class Names: Sendable {
         private struct State {

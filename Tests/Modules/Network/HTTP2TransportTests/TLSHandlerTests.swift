@@ -1,13 +1,14 @@
 import NIOCore
 import NIOEmbedded
 import Primitives
+import TestTraits
 import Testing
 
 @testable import HTTP2Server
 @testable import HTTP2Transport
 
 /// Tests two TLS handlers on embedded channels. The test moves the bytes between them.
-@Suite struct TLSHandlerTests {
+@Suite(.short) struct TLSHandlerTests {
     /// Records the events that a handler above TLS receives. Confined to its channel's event loop.
     private final class Recorder: ChannelInboundHandler {
         typealias InboundIn = ByteBuffer

@@ -2,10 +2,11 @@ import HTTP2Transport
 import NIOCore
 import Primitives
 import RPC
+import TestTraits
 import Testing
 
 /// Tests each kind of call over each kind of connection.
-@Suite(.timeLimit(.minutes(2)))
+@Suite(.short, .timeLimit(.minutes(2)))
 struct CallTests {
     @Test(arguments: Security.allCases)
     func unary(security: Security) async throws {

@@ -4,10 +4,11 @@ import NIOPosix
 import RPC
 import RPCServer
 import TestSupport
+import TestTraits
 import Testing
 
 /// Tests the client against servers that misbehave, refuse calls, disconnect or stay silent.
-@Suite(.timeLimit(.minutes(1)))
+@Suite(.short, .timeLimit(.minutes(1)))
 struct ClientTests {
     private func run(
         _ adjust: (inout RPCClient.Configuration) -> Void = { _ in },

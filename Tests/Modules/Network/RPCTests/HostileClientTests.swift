@@ -4,11 +4,12 @@ import NIOCore
 import Primitives
 import RPC
 import RPCServer
+import TestTraits
 import Testing
 
 /// Tests the server against faulty and malicious clients. Each test ends with a valid call to check
 /// that the server still works.
-@Suite(.timeLimit(.minutes(1)))
+@Suite(.short, .timeLimit(.minutes(1)))
 struct HostileClientTests {
     private func run(
         server adjust: (inout RPCServer.Configuration) -> Void = { _ in },

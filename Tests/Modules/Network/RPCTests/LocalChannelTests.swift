@@ -2,11 +2,12 @@ import NIOCore
 import Primitives
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import RPCServer
 
-@Suite(.timeLimit(.minutes(2)))
+@Suite(.short, .timeLimit(.minutes(2)))
 struct LocalChannelTests {
     private let held = Locked<[UnaryCall]>([])
     private let streams = Locked<[ServerStreamCall]>([])

@@ -1,12 +1,13 @@
 import HTTP2Transport
 import NIOCore
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RPC
 
 /// Checks the connection pool's invariants under random events.
-@Suite struct PoolStateTests {
+@Suite(.short) struct PoolStateTests {
     private final class Call: PoolCall {
         let number: Int
         let deadline: NIODeadline?

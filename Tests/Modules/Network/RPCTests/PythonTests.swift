@@ -5,11 +5,13 @@ import NIOCore
 import NIOPosix
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 /// Tests interoperability with the official gRPC implementation. Requires a Python with `grpcio`,
 /// named by CASECLUSTER_PYTHON. Skipped otherwise, because the build does not provide one.
 @Suite(
+    .short,
     .enabled(if: Checkout.python != nil, "CASECLUSTER_PYTHON names no Python with grpcio"),
     .timeLimit(.minutes(2))
 )

@@ -2,10 +2,11 @@ import NIOCore
 import Primitives
 import RPC
 import RPCServer
+import TestTraits
 import Testing
 
 /// Tests the health and reflection services, and calls with protobuf messages.
-@Suite(.timeLimit(.minutes(1)))
+@Suite(.short, .timeLimit(.minutes(1)))
 struct ServiceTests {
     private typealias HealthRequest = HealthCheckRequest
     private typealias HealthResponse = HealthCheckResponse

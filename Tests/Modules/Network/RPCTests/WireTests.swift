@@ -1,12 +1,13 @@
 import HTTP2Transport
 import NIOCore
 import Primitives
+import TestTraits
 import Testing
 
 @testable import RPC
 
 /// Tests gRPC framing and header value encodings with random input.
-@Suite struct WireTests {
+@Suite(.short) struct WireTests {
     /// The deframer yields the same messages however the body is fragmented, and its memory use is
     /// proportional to the bytes received.
     @Test(arguments: UInt64(1)...64)

@@ -1,10 +1,11 @@
 import CaseModel
 import Mail
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-struct CallEventTests {
+@Suite(.short) struct CallEventTests {
     private func parse(_ fields: String, voicemail: [UInt8] = []) throws -> ReportedCall? {
         let record = Array("{\"callID\": \"1\", \(fields)}".utf8)
         return try CallEventParser.parse(record, voicemail: voicemail, countryCode: "46")

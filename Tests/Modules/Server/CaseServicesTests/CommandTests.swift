@@ -1,9 +1,10 @@
 import CaseModel
 import CaseServices
 import Primitives
+import TestTraits
 import Testing
 
-@Suite struct CommandTests {
+@Suite(.short) struct CommandTests {
 
     private typealias Action = ExecuteRequest.Action
 
@@ -177,7 +178,7 @@ import Testing
     }
 }
 
-@Suite struct CreateTests {
+@Suite(.short) struct CreateTests {
     private func new(
         by actor: Actor = Fixture.staff,
         _ change: (inout CreateRequest) -> Void = { _ in }

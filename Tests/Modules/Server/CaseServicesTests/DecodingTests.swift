@@ -3,11 +3,12 @@ import CaseServices
 import Primitives
 import RPC
 import RPCServer
+import TestTraits
 import Testing
 
 /// Goal: a request is read however its library wrote it, or is refused with its field's name. A
 /// response is read without the parts that only a newer program knows.
-@Suite struct DecodingTests {
+@Suite(.short) struct DecodingTests {
     private func decode<Message: CallMessage>(
         _ hex: String,
         from origin: ProtoReader.Origin = .request

@@ -1,9 +1,10 @@
 import CaseModel
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-struct DialledNumberTests {
+@Suite(.short) struct DialledNumberTests {
     @Test(arguments: [
         ("46", "070-123 45 67", "+46701234567"), ("46", "08-465 004 00", "+46846500400"),
         ("45", "32 12 34 56", "+4532123456"), ("47", "406 12 345", "+4740612345"),

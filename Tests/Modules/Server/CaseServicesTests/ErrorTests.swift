@@ -1,9 +1,10 @@
 import CaseModel
 import CaseServices
 import Primitives
+import TestTraits
 import Testing
 
-@Suite struct ErrorTests {
+@Suite(.short) struct ErrorTests {
     private typealias Code = WireError.Code
 
     /// Every `CaseRefusal` maps to the code, kind and field listed in the protocol documentation.

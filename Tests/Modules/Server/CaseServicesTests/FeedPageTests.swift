@@ -1,11 +1,12 @@
 import CaseAPI
 import CaseStore
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
 /// Tests how a replica's feed page is turned into events or an error for a watcher.
-struct FeedPageTests {
+@Suite(.short) struct FeedPageTests {
     /// Goal: a watcher that resumes on a replica that is behind its resume token waits instead of
     /// getting an error.
     @Test func aReplicaThatLagsIsWaitedFor() throws {

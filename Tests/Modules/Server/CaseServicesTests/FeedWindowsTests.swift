@@ -1,4 +1,5 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseModel
@@ -45,7 +46,7 @@ private final class Feed {
 }
 
 /// Tests the feed cache that all watchers of a shard share.
-struct FeedWindowsTests {
+@Suite(.short) struct FeedWindowsTests {
     /// Follows the feed to its end as a watcher does.
     private func follow(
         _ windows: FeedWindows,

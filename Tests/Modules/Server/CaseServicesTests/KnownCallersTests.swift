@@ -3,11 +3,12 @@ import CaseModel
 import CaseRuntime
 import Primitives
 import RaftCore
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-@Suite struct KnownCallersTests {
+@Suite(.short) struct KnownCallersTests {
     private let callers = KnownCallers()
     private let version = SystemMachine.Version(
         state: SystemState(),

@@ -1,10 +1,11 @@
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServices
 @testable import ShardRuntime
 
-@Suite struct LaneTests {
+@Suite(.short) struct LaneTests {
     @Test func serialThreadKeepsEachCallersOrder() async {
         let lane = SerialThread(name: "test")
         let seen = Locked<[Int: [Int]]>([:])

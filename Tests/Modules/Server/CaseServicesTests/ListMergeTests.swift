@@ -1,11 +1,12 @@
 import CaseModel
 import CaseStore
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-@Suite struct ListMergeTests {
+@Suite(.short) struct ListMergeTests {
     private func record(_ tick: UInt64, _ shard: UInt16, titleBytes: Int = 0) -> CaseRecord {
         var record = CaseRecord(
             id: CaseID(tick: tick, shard: ShardID(shard), sequence: 0),

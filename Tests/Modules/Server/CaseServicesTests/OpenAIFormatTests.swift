@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-@Suite struct OpenAIFormatTests {
+@Suite(.short) struct OpenAIFormatTests {
     private func vectors(_ items: String) throws(EndpointError) -> [[Float]] {
         try OpenAIFormat.vectors(in: Array(#"{"data": [\#(items)]}"#.utf8), count: 2)
     }

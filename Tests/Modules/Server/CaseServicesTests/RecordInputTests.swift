@@ -2,12 +2,13 @@ import Foundation
 import Mail
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
 /// Parses the chats and calls in Deploy/Samples, and damaged and hostile ones.
-struct RecordInputTests {
+@Suite(.short) struct RecordInputTests {
     private func sample(_ name: String) throws -> [UInt8] {
         [UInt8](try Data(contentsOf: URL(filePath: Checkout.path("Deploy/Samples/\(name)"))))
     }

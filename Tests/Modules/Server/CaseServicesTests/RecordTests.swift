@@ -1,5 +1,6 @@
 import Mail
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseServices
@@ -25,7 +26,7 @@ enum RecordSamples {
         """
 }
 
-struct RecordTests {
+@Suite(.short) struct RecordTests {
     @Test func chat() throws {
         let contact = try ChatParser.parse(Array(RecordSamples.chat.utf8), countryCode: "46")
         #expect(contact.channel == .chat)

@@ -7,12 +7,13 @@ import RPC
 import RaftCore
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
 /// Tests reports on a real store, in a zone whose clocks go from UTC+1 to UTC+2 on Sunday 2026-03-29.
-@Suite final class ReportPlanTests {
+@Suite(.short) final class ReportPlanTests {
     private let directory: TemporaryDirectory
     private let store: ShardStore
     private let zone: ZoneRules

@@ -1,12 +1,13 @@
 import CaseAPI
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseServices
 @testable import CaseStore
 
 /// Tests the pure parts of a search: reading the query, and cutting passages.
-@Suite struct SearchTextTests {
+@Suite(.short) struct SearchTextTests {
     @Test(arguments: [
         (#"orange  "the lamp" tag:a"#, "orange|<the lamp>|tag=a"),
         (#"from:"Ann Berg" ”smart quotes”"#, "from=<Ann Berg>|<smart quotes>"),

@@ -7,6 +7,7 @@ import Primitives
 import RaftCore
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServices
@@ -14,7 +15,7 @@ import Testing
 /// Goal: a shard query gives the same result or refusal remotely as it does locally.
 /// Method: run each query on a store with one case, once directly and once with the query and its
 /// result serialized.
-@Suite struct ShardQueryTests {
+@Suite(.short) struct ShardQueryTests {
     private static let now = Timestamp(rawValue: 1_772_366_400_000)
     private static let kim = Actor(id: PrincipalID("kim"), role: .requester)
     private static let key = IdempotencyScope(

@@ -1,11 +1,12 @@
 import CaseAPI
 import CaseStore
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-@Suite struct TokenTests {
+@Suite(.short) struct TokenTests {
     private static let seal = TokenSeal { Array(repeating: 7, count: SealedBytes.keyBytes) }
 
     @Test(arguments: UInt64(1)...32)

@@ -3,11 +3,12 @@ import CaseDirectory
 import DirectorySupport
 import NextVersion
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-@Suite struct UpgradeTests {
+@Suite(.short) struct UpgradeTests {
     private struct NextCommand: ProtoMessage {
         var versionNeeded: ClusterVersion { .next }
 

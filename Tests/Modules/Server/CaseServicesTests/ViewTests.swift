@@ -1,9 +1,10 @@
 import CaseModel
 import CaseServices
 import Primitives
+import TestTraits
 import Testing
 
-@Suite struct ViewTests {
+@Suite(.short) struct ViewTests {
     private static let mark = "INTERNAL-MARK"
     private static let other = CaseID(tick: 9, shard: ShardID(1), sequence: 2)
 

@@ -2,11 +2,12 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-struct ChatTitleTests {
+@Suite(.short) struct ChatTitleTests {
     @Test(arguments: [
         "Hi", "hello!!", "Hi there 👋", "Hej Eva", "Dear Mr van Dyk,", "Is anybody there?",
         "Hi, I have a question", "Hej! Är det någon där?", "4711", "+46 70-123 45 67", "???",
@@ -32,7 +33,7 @@ struct ChatTitleTests {
     }
 }
 
-struct SignedIdentityTests {
+@Suite(.short) struct SignedIdentityTests {
     /// Signed with Python's `hmac`.
     private static let jwt = """
         eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.\
@@ -51,7 +52,7 @@ struct SignedIdentityTests {
     }
 }
 
-struct VisitorLimitsTests {
+@Suite(.short) struct VisitorLimitsTests {
     private let now = Locked<Int64>(0)
     private let limits: VisitorLimits
     private var settings = ClusterSettings()

@@ -1,11 +1,12 @@
 import CaseAPI
 import CaseDirectory
 import Glibc
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
-struct WebhookTests {
+@Suite(.short) struct WebhookTests {
     @Test(arguments: [
         (AddressClass.public, "::ffff:8.8.8.8 ::ffff:172.32.0.1 2606:4700::1 64:ff9b::808:808"),
         (

@@ -1,11 +1,12 @@
 import CaseModel
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Mail
 
 /// A case shows an email as its sender wrote it.
-struct AsWrittenTests {
+@Suite(.short) struct AsWrittenTests {
     private static let png = "iVBORw0KGgoAAAANSUhEUg=="
 
     private func parse(_ part: String, subject: String = "Lamp") throws -> IncomingContact {

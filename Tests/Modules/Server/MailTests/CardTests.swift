@@ -2,12 +2,13 @@ import CaseModel
 import Foundation
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import Mail
 
 /// Goal: nothing that is kept of a mail depends on a card's hidden digits.
-struct CardTests {
+@Suite(.short) struct CardTests {
     /// Two valid numbers that end alike.
     private static let cards = ["4111 1111 1111 1111", "4000 0000 0006 1111"]
 

@@ -2,12 +2,13 @@ import CaseModel
 import Foundation
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import Mail
 
 /// Checks that no hostile input costs more than linear time.
-struct CostTests {
+@Suite(.short) struct CostTests {
     private func expectLinear<Input>(
         bytes: Int = 3_000,
         _ make: (Int) -> Input,

@@ -1,12 +1,13 @@
 import Mail
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: truncated, garbled or hostile mail never crashes the parser, and is refused only if it has
 /// no readable sender.
 /// Method: apply seeded random damage to real and synthetic mails. A naive model decides which
 /// mails must be accepted.
-struct DamageTests {
+@Suite(.short) struct DamageTests {
     @Test(arguments: UInt64(1)...32)
     func truncatedMailIsRefusedOnlyWithoutASender(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)

@@ -1,9 +1,10 @@
 import Mail
 import Primitives
+import TestTraits
 import Testing
 
 /// Checks that the sample mails in Deploy/Samples are parsed as expected.
-struct DemoContactsTests {
+@Suite(.short) struct DemoContactsTests {
     struct Expectation: Sendable, CustomStringConvertible {
         var file: String
         var title: String

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import Mail
 
-@Suite struct EmailLayoutTests {
+@Suite(.short) struct EmailLayoutTests {
     private static let secret = "ccl_" + String(repeating: "aB3", count: 40)
 
     private let layout = EmailLayout(

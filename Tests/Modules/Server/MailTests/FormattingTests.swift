@@ -1,9 +1,10 @@
 import CaseModel
+import TestTraits
 import Testing
 
 @testable import Mail
 
-@Suite struct FormattingTests {
+@Suite(.short) struct FormattingTests {
     private func html(_ body: String, subject: String = "Lamp") throws -> String {
         try MailParser.parse(
             Array(

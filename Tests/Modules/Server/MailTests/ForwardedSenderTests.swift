@@ -1,7 +1,8 @@
 import Mail
+import TestTraits
 import Testing
 
-@Suite struct ForwardedSenderTests {
+@Suite(.short) struct ForwardedSenderTests {
     private func sender(_ text: String, subject: String = "Fwd: No light") -> [String]? {
         ForwardedSender(subject: subject, text: text, centre: MailCentre(domains: ["example.com"]))
             .map { [$0.name, $0.address, $0.subject] }

@@ -1,10 +1,11 @@
 import Foundation
 import Mail
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests each limit with input that exceeds it.
-struct LimitTests {
+@Suite(.short) struct LimitTests {
     @Test func mailSize() throws {
         var bytes = Fixtures.simple()
         bytes += [UInt8](

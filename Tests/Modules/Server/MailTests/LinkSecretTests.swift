@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Mail
 
-struct LinkSecretTests {
+@Suite(.short) struct LinkSecretTests {
     private static let secret =
         "Zk3-Qw9_xTb7LmPa2VcRy8NdHs5GfJu1EoKi4WzXq6YtBn0MlAv3CrDe9SgFh7UjIp2OkLw5QxZy8TbNm1VcRa4HdGs6JfEu0KoWi3XzYq7BtMn9AlCv2DrSe"
     private static let link = "https://desk.example/case#ccl_" + secret

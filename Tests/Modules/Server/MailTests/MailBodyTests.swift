@@ -1,9 +1,10 @@
 import Mail
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests mail bodies: structure, character sets, HTML and replies.
-struct MailBodyTests {
+@Suite(.short) struct MailBodyTests {
     private func parse(
         _ type: String,
         _ body: [UInt8],

@@ -2,9 +2,10 @@ import Foundation
 import Mail
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
-@Suite struct MailDirectoryTests {
+@Suite(.short) struct MailDirectoryTests {
     private let temporary: TemporaryDirectory
 
     init() throws { temporary = try TemporaryDirectory() }

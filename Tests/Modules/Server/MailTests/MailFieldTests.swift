@@ -1,9 +1,10 @@
 import Mail
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests individual header fields with valid, malformed and hostile values.
-struct MailFieldTests {
+@Suite(.short) struct MailFieldTests {
     @Test(arguments: [
         ("Anna <Anna@Example.COM>", "Anna", "anna@example.com"),
         ("anna@example.com (Anna A)", "Anna A", "anna@example.com"),

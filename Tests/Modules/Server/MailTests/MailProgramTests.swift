@@ -1,11 +1,12 @@
 import Foundation
 import Mail
+import TestTraits
 import Testing
 
 /// Tests the mails in `Mails`, which follow the formats of mail clients from many countries.
 /// `NAME.expected` holds the expected result for `NAME.eml`. Each line has a field name, a tab and
 /// the value, with `\n` for a line break.
-struct MailProgramTests {
+@Suite(.short) struct MailProgramTests {
     private static let folder = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().appendingPathComponent("Mails")
 

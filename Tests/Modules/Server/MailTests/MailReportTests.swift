@@ -1,4 +1,5 @@
 import CaseModel
+import TestTraits
 import Testing
 
 @testable import Mail
@@ -6,7 +7,7 @@ import Testing
 /// Goal: a delivery report identifies the outgoing mail and its outcome. No other mail is mistaken
 /// for a report.
 /// Method: parse reports about one mail, in the formats of the mail systems that customers use.
-@Suite struct MailReportTests {
+@Suite(.short) struct MailReportTests {
     private static let id = "003G9230VQVS2.4.1.00112233445566778899@example.com"
 
     private static let systems: [(name: String, report: String, outcome: MailReport.Outcome)] = [

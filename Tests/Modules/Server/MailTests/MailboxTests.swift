@@ -1,10 +1,11 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import Mail
 
 /// Tests the parts of reading mailboxes and sending email that need no server.
-@Suite struct MailboxTests {
+@Suite(.short) struct MailboxTests {
     private let start = ContinuousClock.now
     private let id = CaseID(tick: 7, shard: ShardID(1), sequence: 0)
 

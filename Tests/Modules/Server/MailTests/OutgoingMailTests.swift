@@ -1,11 +1,12 @@
 import Mail
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: every recipient can read an outgoing mail, and user input can't change the mail's
 /// structure.
 /// Method: parse the generated mails and inspect their raw lines.
-struct OutgoingMailTests {
+@Suite(.short) struct OutgoingMailTests {
     private func mail(
         subject: String = "Re: Lampan",
         text: String = "Hej!\n",

@@ -1,8 +1,9 @@
 import Dispatch
 import Mail
+import TestTraits
 import Testing
 
-@Suite(.timeLimit(.minutes(1))) struct ParserThreadsTests {
+@Suite(.short, .timeLimit(.minutes(1))) struct ParserThreadsTests {
     private let parsers = ParserThreads()
     private let gate = DispatchSemaphore(value: 0)
     private let large = ParserThreads.smallBytes + 1

@@ -1,9 +1,10 @@
 import Foundation
 import Mail
+import TestTraits
 import Testing
 
 /// Regression tests for mails that were once parsed incorrectly.
-@Suite(.enabled(if: ReportedMail.isThere, "needs the mails that CASECLUSTER_SHARED names"))
+@Suite(.short, .enabled(if: ReportedMail.isThere, "needs the mails that CASECLUSTER_SHARED names"))
 struct ReportedMailTests {
     @Test(arguments: ReportedMail.texts)
     func text(file: String, text: String) throws {

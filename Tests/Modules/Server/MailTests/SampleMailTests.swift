@@ -1,8 +1,9 @@
 import Mail
+import TestTraits
 import Testing
 
 /// Parses complete mails sent by real mail clients.
-@Suite(.enabled(if: Fixtures.hasSamples, "needs the sample mails that CASECLUSTER_SHARED names"))
+@Suite(.short, .enabled(if: Fixtures.hasSamples, "needs the sample mails that CASECLUSTER_SHARED names"))
 struct SampleMailTests {
     struct Expectation: Sendable, CustomStringConvertible {
         var file: String

@@ -1,7 +1,8 @@
 import CaseModel
+import TestTraits
 import Testing
 
-@Suite struct CardNumberTests {
+@Suite(.short) struct CardNumberTests {
     @Test(arguments: [
         ("4111111111111111", "XXXXXXXXXXXX1111"),
         ("Pay with 5555-5555-5555-4444.", "Pay with XXXX-XXXX-XXXX-4444."),

@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseModel
 
-@Suite struct ChatTranscriptTests {
+@Suite(.short) struct ChatTranscriptTests {
     @Test func linesRoundTrip() {
         let at = Timestamp(rawValue: 1_000)
         let text = [

@@ -1,8 +1,9 @@
 import CaseModel
+import TestTraits
 import Testing
 
 /// All common spellings of a phone number normalize to the same value.
-struct PhoneNumberTests {
+@Suite(.short) struct PhoneNumberTests {
     @Test(arguments: [
         "+46701234567", "+46 70-123 45 67", "+46 (0)70 123 45 67", "(+46) 70.123.45.67",
         "0046 70 123 45 67", "0046 (0)70 123 45 67", "070-123 45 67", "070/1234567",

@@ -1,10 +1,11 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: a staff reply is sent to the customer and all their Cc recipients, or is refused if it
 /// cannot be sent. A comment that the customer writes when closing the case is flagged for staff.
-@Suite struct ReplyChannelTests {
+@Suite(.short) struct ReplyChannelTests {
     private let answer = CaseAction.comment(CaseMessage(text: "Change the fuse."))
 
     private func mail(to others: [String]) -> CaseMessage {

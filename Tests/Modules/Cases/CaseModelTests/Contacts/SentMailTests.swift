@@ -1,10 +1,11 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: the Message-ID of an outgoing mail can't be forged. A reply that contains it therefore
 /// proves that its sender received the mail.
-@Suite struct SentMailTests {
+@Suite(.short) struct SentMailTests {
     private let secret = [UInt8](repeating: 7, count: 32)
     private let sent = SentMail(caseID: Fixture.id, entry: 4, incarnation: 1)
 

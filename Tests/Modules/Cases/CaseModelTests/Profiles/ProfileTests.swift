@@ -1,9 +1,10 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseModel
 
-@Suite struct ProfileTests {
+@Suite(.short) struct ProfileTests {
     private let home = PrincipalID("mailto:ann@home")
     private let work = PrincipalID("mailto:ann@work")
     private let phone = PrincipalID("tel:+4681234567")

@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests what a case records about AI agents and articles, and what the reports count of it.
-@Suite struct AssistanceTests {
+@Suite(.short) struct AssistanceTests {
     private static let fuse = ArticleReference(id: "fuse", title: "Change a fuse", version: 3)
     private static let quote = ArticleUse(
         article: fuse,

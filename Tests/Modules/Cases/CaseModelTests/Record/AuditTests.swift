@@ -1,10 +1,11 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: verification detects any changed, dropped, added or moved entry of an audit chain. The
 /// chain stays valid after an erasure.
-@Suite struct AuditTests {
+@Suite(.short) struct AuditTests {
     private struct History {
         var entries: [AuditEntry] = []
         var contents: [UInt64: ChangeRow] = [:]

@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: each value has exactly one encoding. Decoding never traps and accepts only that encoding.
 /// Method: decode intact, truncated and modified encodings of random values of every stored type,
 /// and also random bytes.
-@Suite struct CodingTests {
+@Suite(.short) struct CodingTests {
     @Test(arguments: UInt64(1)...64)
     func everyValueRoundTrips(seed: UInt64) {
         var values = RandomValues(seed: seed)

@@ -1,8 +1,9 @@
 import CaseModel
+import TestTraits
 import Testing
 
 /// Tests stored events: separating raw messages, extracting search words, and redaction.
-@Suite struct ContentTests {
+@Suite(.short) struct ContentTests {
     @Test(arguments: UInt64(1)...32)
     func withoutRawRemovesTheRawMessage(seed: UInt64) {
         var values = RandomValues(seed: seed)

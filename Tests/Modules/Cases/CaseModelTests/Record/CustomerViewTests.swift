@@ -1,10 +1,11 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests where the customer's part of a case begins. `Tests/EndToEnd/Mail/test_markers.py` tests
 /// every route by which they read it.
-@Suite struct CustomerViewTests {
+@Suite(.short) struct CustomerViewTests {
     private static let mail = MailFacts(domain: "example.com")
 
     private func created(_ change: (inout NewCase) -> Void) throws(CaseRefusal) -> CaseStep {

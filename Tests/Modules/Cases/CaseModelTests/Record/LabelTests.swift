@@ -1,10 +1,11 @@
 import CaseLabels
 import CaseModel
+import TestTraits
 import Testing
 import Translations
 
 /// The labels must not change, because every client depends on their spelling.
-@Suite struct LabelTests {
+@Suite(.short) struct LabelTests {
     @Test func everyActionHasItsLabel() {
         let expected = """
             create create-as-owner comment automatic-reply note assign accept decline assign-to-me \

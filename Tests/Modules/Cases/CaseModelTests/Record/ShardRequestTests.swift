@@ -1,8 +1,9 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
-@Suite struct ShardRequestTests {
+@Suite(.short) struct ShardRequestTests {
     private let attempt = ShardRequest.beginDelivery(
         Fixture.otherID,
         entry: 2,

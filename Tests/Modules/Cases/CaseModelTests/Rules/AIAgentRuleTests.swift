@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests the rights of AI agents.
-@Suite struct AIAgentRuleTests {
+@Suite(.short) struct AIAgentRuleTests {
     /// An AI agent's draft is only a suggestion for the human who writes the reply. It has no other
     /// effect on the case.
     @Test func anAIWritesDraftsAndAHumanSends() throws {

@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests how customer replies to a solution are handled and counted in the statistics.
-@Suite struct AfterSolutionTests {
+@Suite(.short) struct AfterSolutionTests {
     private var now = Fixture.now
     private var record: CaseRecord?
     private var statistics = CaseStatistics()

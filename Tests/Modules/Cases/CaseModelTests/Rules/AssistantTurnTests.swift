@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests the timer that keeps a case from staying with the built-in AI agent.
-@Suite struct AssistantTurnTests {
+@Suite(.short) struct AssistantTurnTests {
     private static let limit = TimeSpan.seconds(3)
     private static let article = ArticleReference(id: "fuse", title: "Change a fuse", version: 1)
 

@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests that a case counts once, and that what no longer holds is withdrawn from the row that had it.
-@Suite struct CountingTests {
+@Suite(.short) struct CountingTests {
     private var now = Fixture.now
     private var record: CaseRecord?
     private var rows: [StatisticsKey: CaseStatistics] = [:]

@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests how replies leave in a widget's chat: seen there, or else as one email.
-@Suite struct LiveChatTests {
+@Suite(.short) struct LiveChatTests {
     private static let visitor = PrincipalID("visitor:1")
     private static let delay = TimeSpan.seconds(120)
 

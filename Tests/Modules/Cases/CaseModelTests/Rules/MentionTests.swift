@@ -1,10 +1,11 @@
 import CaseModel
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 /// Tests whom a note mentions, and when a mention ends.
-@Suite struct MentionTests {
+@Suite(.short) struct MentionTests {
     private func note(
         naming people: [Actor],
         on record: CaseRecord = Fixture.record(.open)

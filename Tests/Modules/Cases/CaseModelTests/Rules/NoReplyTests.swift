@@ -1,10 +1,11 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests questions that get no reply. The queue is open from 08:00 to 17:00, Monday to Friday,
 /// except for one Tuesday holiday.
-@Suite struct NoReplyTests {
+@Suite(.short) struct NoReplyTests {
     private static let mail = MailFacts(domain: "example.com", incarnation: 1)
     /// A Thursday, at three in the afternoon: day 20,790 since 1970.
     private static let thursday = Timestamp(rawValue: 20_790 * 86_400_000 + 15 * 3_600_000)

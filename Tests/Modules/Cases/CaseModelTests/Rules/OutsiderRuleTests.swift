@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests the rights of requesters, email links and third parties.
-@Suite struct OutsiderRuleTests {
+@Suite(.short) struct OutsiderRuleTests {
     @Test func requesterCreatesOnlyTheirOwnCases() {
         let create = CaseAction.create(Fixture.newCase())
         #expect(Fixture.result(nil, create, by: .otherRequester).refusal == .notRequester)

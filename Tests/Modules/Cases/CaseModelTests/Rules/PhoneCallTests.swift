@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: the case of a phone call follows from the set of the call's events.
-@Suite struct PhoneCallTests {
+@Suite(.short) struct PhoneCallTests {
     private static let ann = Caller(
         requester: Requester(principal: PrincipalID("tel:+46701234567"), name: "Ann Lind"),
         titles: CallTitles(plain: "Call from Ann Lind", callBack: "Call back: Ann Lind"),

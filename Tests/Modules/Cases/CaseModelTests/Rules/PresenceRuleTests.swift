@@ -1,10 +1,11 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseModel
 
 /// Tests cases whose owner is absent.
-@Suite struct PresenceRuleTests {
+@Suite(.short) struct PresenceRuleTests {
     private func waiting(for role: Role = .agent) throws -> CaseRecord {
         let owned = Fixture.record(.open, owner: role == .aiAgent ? .ai : .agent)
         let release = CaseAction.release(note: "not there")

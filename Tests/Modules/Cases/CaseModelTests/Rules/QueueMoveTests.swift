@@ -1,10 +1,11 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseModel
 
 /// Tests taking back a case that was moved to another queue by mistake.
-@Suite struct QueueMoveTests {
+@Suite(.short) struct QueueMoveTests {
     private func step(
         _ record: CaseRecord,
         _ action: CaseAction,

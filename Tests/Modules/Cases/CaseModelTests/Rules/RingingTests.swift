@@ -1,10 +1,11 @@
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseModel
 
 /// Tests when an offer of a widget's chat rings.
-@Suite struct RingingTests {
+@Suite(.short) struct RingingTests {
     private let start = Fixture.now
 
     private func begun() throws -> CaseRecord {

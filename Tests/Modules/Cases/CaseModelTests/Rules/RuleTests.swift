@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests the order of checks, required fields and limits.
-@Suite struct RuleTests {
+@Suite(.short) struct RuleTests {
     @Test func accessRefusalsRevealNoMoreThanNeeded() {
         let record = Fixture.record(.open)
         func refusal(_ who: Fixture.Who) -> CaseRefusal? {

@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests service level deadlines and when a case counts as late.
-@Suite struct ServiceLevelTests {
+@Suite(.short) struct ServiceLevelTests {
     private static let service = QueueService(levels: [
         ServiceLevel(.firstAnswer, within: .seconds(1_000)),
         ServiceLevel(.firstAnswer, .urgent, within: .seconds(100)),

@@ -1,8 +1,9 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
-@Suite struct SpamTests {
+@Suite(.short) struct SpamTests {
     private static let flagged = Spam(reason: .trigger, source: "Spam filter")
     private static let facts = ShardFacts(service: [
         Fixture.queue.id: QueueService(levels: [

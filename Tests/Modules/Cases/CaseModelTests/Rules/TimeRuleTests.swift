@@ -1,9 +1,10 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests the rules that depend on time, and deleting, restoring and erasing.
-@Suite struct TimeRuleTests {
+@Suite(.short) struct TimeRuleTests {
     @Test func theTimerIsNeverEarly() {
         let record = Fixture.record(.resolved)
         let millisecond = TimeSpan(milliseconds: -1)

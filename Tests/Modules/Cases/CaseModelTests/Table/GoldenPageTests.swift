@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: `CaseMachine` allows exactly the transitions listed in `GoldenPage`.
 /// Method: try every combination of status, action, actor and kind of owner. Unlisted combinations
 /// must be refused.
-@Suite struct GoldenPageTests {
+@Suite(.short) struct GoldenPageTests {
     @Test func transitionsMatchTheTable() {
         compare(page(GoldenPage.moves)) { _ in }
     }

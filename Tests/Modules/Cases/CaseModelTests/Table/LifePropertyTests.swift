@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 /// Goal: the invariants of a case hold after any sequence of commands.
 /// Method: all actors send random commands, most of them invalid. A naive model checks the case
 /// after each command.
-@Suite struct LifePropertyTests {
+@Suite(.short) struct LifePropertyTests {
     /// The random commands must reach every status and action. Otherwise the invariants are not
     /// fully tested.
     @Test func invariantsHoldUnderRandomCommands() {

@@ -1,8 +1,9 @@
 import Foundation
 import TestSupport
+import TestTraits
 import Testing
 
-@Suite struct LifecyclePageTests {
+@Suite(.short) struct LifecyclePageTests {
     @Test func guideShowsTheCurrentTransitionTable() throws {
         let path = "Deploy/Guide/lifecycle.md"
         let page = try LifecyclePage.markdown()

@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests the tables behind the reports on the AI agent.
-@Suite struct AssistanceStoreTests {
+@Suite(.short) struct AssistanceStoreTests {
     private let mark = AssistanceMark(.inserted, "fuse")
     private let today = AssistanceMark.day(at: noon)
 

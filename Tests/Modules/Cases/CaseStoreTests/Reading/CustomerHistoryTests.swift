@@ -1,10 +1,11 @@
 import CaseModel
 import CaseStore
 import Primitives
+import TestTraits
 import Testing
 
 /// Tests which entries a customer reads.
-@Suite struct CustomerHistoryTests {
+@Suite(.short) struct CustomerHistoryTests {
     @Test func customerReadsNeitherTheFirstNoteNorTheFormerCustomer() throws {
         let fixture = try ShardFixture()
         let id = try fixture.succeed(People.boss, newCase(), on: nil).id

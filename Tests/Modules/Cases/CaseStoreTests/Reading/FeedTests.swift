@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// The change feed is ordered and bounded, and reports when requested items have expired.
-@Suite struct FeedTests {
+@Suite(.short) struct FeedTests {
     private func feed(_ fixture: ShardFixture, after: UInt64, limit: Int = 1_000) throws -> FeedPage
     {
         try fixture.read { try $0.feed(after: after, limit: limit) }

@@ -2,12 +2,13 @@ import CaseModel
 import Foundation
 import Primitives
 import ReplicaStore
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests which history entries each role can read, and what remains after an erasure.
-@Suite struct HistoryTests {
+@Suite(.short) struct HistoryTests {
     private let fixture: ShardFixture
 
     init() throws { fixture = try ShardFixture() }

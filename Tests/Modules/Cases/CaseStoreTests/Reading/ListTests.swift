@@ -4,13 +4,14 @@ import CaseModel
 import Primitives
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
 @testable import NaiveShard
 
 /// Compares lists with a naive filter, and paged results with the complete result.
-@Suite struct ListTests {
+@Suite(.short) struct ListTests {
     private func store(_ log: RandomLog) throws -> (TemporaryDirectory, ShardStore) {
         let directory = try TemporaryDirectory()
         let store = try ShardStore(at: directory.location(), shard: shardUnderTest)

@@ -1,12 +1,13 @@
 import CaseModel
 import GRDB
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests that the index of mentions follows the cases.
-@Suite struct MentionListTests {
+@Suite(.short) struct MentionListTests {
     private let fixture: ShardFixture
 
     init() throws {

@@ -1,12 +1,13 @@
 import CaseModel
 import Foundation
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests the word search over active and ended cases.
-@Suite struct SearchTests {
+@Suite(.short) struct SearchTests {
     @Test(arguments: [
         ("lamp", true), ("LAMP kitchen", true), ("kitchen tchen", true), ("lamp cellar", false),
         ("åkerström", true), ("akerstrom", true), ("Åkerstro\u{308}m", true), ("Jørgen", true),

@@ -2,6 +2,7 @@ import CaseModel
 import Primitives
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
@@ -10,7 +11,7 @@ import Testing
 /// Goal: the statistics agree with the cases, whichever rows they are read from.
 /// Method: apply a random log, count its cases independently, and compare the sums with the rows of
 /// single quarters.
-@Suite struct StatisticsTests {
+@Suite(.short) struct StatisticsTests {
     private typealias Rows = [StatisticsGroup: CaseStatistics]
     private static let always: [Int64] = [0, StatisticsKey.now]
 

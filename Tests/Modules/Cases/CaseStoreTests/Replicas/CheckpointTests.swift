@@ -4,13 +4,14 @@ import Primitives
 import RaftCore
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests that a checkpoint reports the right durable index, and that neither checkpoints nor
 /// readers block other work.
-@Suite struct CheckpointTests {
+@Suite(.short) struct CheckpointTests {
     private func size(_ path: String) throws -> Int {
         let attributes = try FileManager.default.attributesOfItem(atPath: path)
         return try #require(attributes[.size] as? Int)

@@ -3,13 +3,14 @@ import Foundation
 import Primitives
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
 @testable import NaiveShard
 
 /// Uses random logs to compare the store with `NaiveShard`, and replicas with each other.
-@Suite struct ReplicaTests {
+@Suite(.short) struct ReplicaTests {
     /// The limits are small, so that a log of a few hundred entries reaches all of them.
     private static let retention = StoreRetention(
         keyLifetime: .days(1),

@@ -2,12 +2,13 @@ import Foundation
 import Primitives
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests creating snapshots, and installing them with a crash after each step.
-@Suite struct SnapshotTests {
+@Suite(.short) struct SnapshotTests {
     private let entries = RandomLog(seed: 41, count: 200).entries
 
     @Test func snapshotIsSelfContained() throws {

@@ -3,12 +3,13 @@ import Primitives
 import RaftCore
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Compares the system store's records with a dictionary as the reference model.
-@Suite struct SystemStoreTests {
+@Suite(.short) struct SystemStoreTests {
     private func randomBatch(
         _ random: inout SeededGenerator,
         from index: LogIndex,

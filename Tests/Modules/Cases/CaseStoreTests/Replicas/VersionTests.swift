@@ -4,13 +4,14 @@ import NextVersion
 import Primitives
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Goal: a store changes to a new version's schema exactly at the log entry that raises the cluster
 /// version. A program that does not support the new version stops at that entry.
-@Suite struct VersionTests {
+@Suite(.short) struct VersionTests {
     private let directory: TemporaryDirectory
     private var next = StoreConfiguration()
     private var log = LogMaker()

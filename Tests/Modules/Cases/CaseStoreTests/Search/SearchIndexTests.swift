@@ -2,12 +2,13 @@ import CaseModel
 import Foundation
 import Primitives
 import ReplicaStore
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests the index's file: its loss, its rebuild, and the removal of erased words.
-@Suite struct SearchIndexTests {
+@Suite(.short) struct SearchIndexTests {
     private let fixture: IndexFixture
     private let secret = "xylophonist"
 

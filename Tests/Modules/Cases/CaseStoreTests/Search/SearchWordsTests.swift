@@ -1,3 +1,4 @@
+import TestTraits
 import Testing
 
 @testable import CaseStore
@@ -22,7 +23,7 @@ let searchSpellings: [(typed: String, text: String, marked: String)] = [
     ("refri", "The refrigerator hums", "refrigerator"),
 ]
 
-@Suite struct SearchWordsTests {
+@Suite(.short) struct SearchWordsTests {
     private func marks(_ typed: String, in text: String) -> [String] {
         SearchTerm.terms(in: typed, endsInPrefix: true).flatMap { $0.ranges(in: SearchWords(text)) }
             .map { String(decoding: Array(text.utf8)[$0], as: UTF8.self) }

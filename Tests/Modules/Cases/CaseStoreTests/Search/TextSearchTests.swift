@@ -1,10 +1,11 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
-@Suite struct TextSearchTests {
+@Suite(.short) struct TextSearchTests {
     private let fixture: IndexFixture
 
     init() throws { fixture = try IndexFixture() }

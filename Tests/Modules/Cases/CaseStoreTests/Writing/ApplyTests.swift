@@ -3,12 +3,13 @@ import GRDB
 import Primitives
 import RaftCore
 import ReplicaStore
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests which log entries the store applies, which it skips, and which cause a fatal error.
-@Suite struct ApplyTests {
+@Suite(.short) struct ApplyTests {
     @Test func aCaseIsWrittenAndReadBack() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase(raw: [1, 2, 3]))

@@ -1,12 +1,13 @@
 import Foundation
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Checks that applying a log gives the same result in two processes with different environments.
-@Suite struct DeterminismTests {
+@Suite(.short) struct DeterminismTests {
     /// The results that one process prints after replaying the log.
     private struct Report: Equatable {
         var log: String

@@ -1,12 +1,13 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Applies every kind of action to a real store, and checks its row, history, audit entry and feed
 /// item.
-@Suite struct EveryActionTests {
+@Suite(.short) struct EveryActionTests {
     @Test func everyActionIsStoredAndAudited() throws {
         let fixture = try ShardFixture()
         var seen: Set<ActionName> = []

@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
 import ReplicaStore
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
-@Suite struct FileTests {
+@Suite(.short) struct FileTests {
     private let fixture: ShardFixture
     private let file = CaseModel.Attachment(
         fileName: "a.png",

@@ -1,13 +1,14 @@
 import CaseModel
 import Primitives
 import ReplicaStore
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests that commands run exactly once. Covers idempotency keys and their expiry, and the
 /// deduplication of incoming mails, chats and calls.
-@Suite struct KeyTests {
+@Suite(.short) struct KeyTests {
     @Test func repeatedKeyReturnsTheFirstResultWithoutEffect() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())

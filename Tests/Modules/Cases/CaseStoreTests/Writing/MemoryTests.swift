@@ -4,6 +4,7 @@ import Primitives
 import RaftCore
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
@@ -29,7 +30,7 @@ extension ShardStore {
 }
 
 /// Tests commands that are answered before their rows are written.
-@Suite struct MemoryTests {
+@Suite(.short) struct MemoryTests {
     private func note(on id: CaseID, _ fixture: ShardFixture, key: String? = nil) throws -> Entry {
         let text = String(repeating: "x", count: 8_000)
         fixture.log.add(command(People.boss, .note(text), on: id), key: key)

@@ -1,13 +1,14 @@
 import CaseModel
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Goal: merges and undos keep their invariants, wherever they are interrupted or interleaved.
 /// Method: `CaseMerger` runs step by step against a real store.
-@Suite struct MergeTests {
+@Suite(.short) struct MergeTests {
     private let fixture: ShardFixture
     private static let undo = CaseAction.undoMerge(defaultQueue: People.queue)
 

@@ -1,13 +1,14 @@
 import CaseModel
 import Primitives
 import ReplicaStore
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests the nightly archiving job and the compact rows that it writes. Each case closed before the
 /// job's cutoff time (`boundary`) is archived exactly once.
-@Suite struct NightTests {
+@Suite(.short) struct NightTests {
     private let fixture: ShardFixture
 
     init() throws { fixture = try ShardFixture() }

@@ -1,13 +1,14 @@
 import CaseCoordinator
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 @testable import NaiveShard
 
 /// Tests what a shard does for phone calls besides their rules: the list, dispatch and the claim.
-@Suite struct PhoneCallStoreTests {
+@Suite(.short) struct PhoneCallStoreTests {
     private let fixture: ShardFixture
 
     init() throws {

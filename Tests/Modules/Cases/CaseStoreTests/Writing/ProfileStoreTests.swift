@@ -1,10 +1,11 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
-@Suite struct ProfileStoreTests {
+@Suite(.short) struct ProfileStoreTests {
     private func write(
         _ change: ProfileChange,
         of name: String = "kim",

@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// The record cache returns the stored records and stays within its size limit.
-@Suite struct RecordCacheTests {
+@Suite(.short) struct RecordCacheTests {
     private func stored(_ number: UInt64, version: UInt64 = 1) -> StoredCase {
         let id = CaseID(tick: 1, shard: shardUnderTest, sequence: number % 1_000)
         var record = CaseRecord(

@@ -1,12 +1,13 @@
 import CaseModel
 import Primitives
 import ReplicaStore
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Goal: a redaction removes one message or file from every row, and the chain still verifies.
-@Suite struct RedactionTests {
+@Suite(.short) struct RedactionTests {
     private let fixture: ShardFixture
     private let id: CaseID
     private let files = [1, 2].map {

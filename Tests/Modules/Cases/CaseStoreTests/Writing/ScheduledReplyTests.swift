@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Schedules replies in a real store, and follows each of them to its email or its draft.
-@Suite struct ScheduledReplyTests {
+@Suite(.short) struct ScheduledReplyTests {
     private static let text = "Your lamp has left the depot."
     private let fixture: ShardFixture
     private let due = noon + .days(10)

@@ -1,11 +1,12 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Goal: splitting a message off into a new case updates the old and the new case atomically.
-@Suite struct SplitTests {
+@Suite(.short) struct SplitTests {
     private let fixture: ShardFixture
     private let id: CaseID
 

@@ -1,12 +1,13 @@
 import CaseModel
 import Primitives
+import TestTraits
 import Testing
 
 @testable import CaseStore
 
 /// Tests the coordinator's batch commands (sweeps), such as closing the cases that are due. They
 /// never act early or twice, and they are refused if they come from an outdated coordinator.
-@Suite struct SweepTests {
+@Suite(.short) struct SweepTests {
     private let fixture: ShardFixture
 
     init() throws { fixture = try ShardFixture() }

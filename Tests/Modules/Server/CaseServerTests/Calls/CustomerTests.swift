@@ -2,12 +2,13 @@ import CaseAPI
 import Primitives
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
 /// Tests customer profiles on a real node with several shards.
-@Suite(.timeLimit(.minutes(2))) struct CustomerTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct CustomerTests {
     private func create(
         _ node: RunningNode,
         for address: String,

@@ -2,13 +2,14 @@ import CaseAPI
 import CaseModel
 import Primitives
 import RPC
+import TestTraits
 import Testing
 
 @testable import CaseServer
 @testable import CaseServices
 
 /// Tests the per-caller limits on open watches.
-struct WatchPlacesTests {
+@Suite(.short) struct WatchPlacesTests {
     @Test func aWatchOfOneCaseIsNotWokenByOtherShards() throws {
         let id = try CaseID(parsing: "05THSFAE0000G")
         let filter = WatchFilter(
@@ -70,7 +71,7 @@ struct WatchPlacesTests {
 }
 
 /// Tests watch streams as the agents' web UI uses them.
-@Suite(.timeLimit(.minutes(2))) struct DeskWatchTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct DeskWatchTests {
 
     /// When changes are sent in a batch, they carry no resume tokens. One token for the whole batch
     /// follows in a heartbeat. Each change also includes the case's previous state.

@@ -3,12 +3,13 @@ import Foundation
 import Primitives
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
 /// Tests what each role may read and do, on a real node.
-@Suite(.timeLimit(.minutes(2))) struct RightsTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct RightsTests {
 
     /// A customer sees that a call took place, but not the agent's summary, the transcript or the
     /// recording's location.

@@ -1,12 +1,13 @@
 import CaseAPI
 import RPC
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
 /// Goal: each role finds the live and archived cases that it may see.
 /// Method: search on a real node with one user per role.
-@Suite(.timeLimit(.minutes(2))) struct SearchTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct SearchTests {
 
     /// A contact centre with two teams and two customers. Ann has an active case in the first team
     /// and an ended case in the second. Ben has a case in the second team.

@@ -2,13 +2,14 @@ import CaseAPI
 import CaseDirectory
 import Foundation
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 @testable import CaseServices
 
 /// Tests service levels end to end, from the queue's settings to a late case.
-@Suite(.timeLimit(.minutes(2))) struct ServiceLevelsTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct ServiceLevelsTests {
 
     private func make(_ node: RunningNode, _ token: String) async throws -> String {
         try await node.create("The door is stuck.", token: token) { $0.queue = "quick" }.caseIDText

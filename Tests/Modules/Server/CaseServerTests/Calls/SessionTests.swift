@@ -2,12 +2,13 @@ import CaseAPI
 import Foundation
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
 /// Tests signing in, signing out and admin token recovery on a real node.
-@Suite(.timeLimit(.minutes(2))) struct SessionTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct SessionTests {
     private let temporary: TemporaryDirectory
 
     init() throws { temporary = try TemporaryDirectory() }

@@ -2,13 +2,14 @@ import CaseAPI
 import CaseModel
 import Primitives
 import RPC
+import TestTraits
 import Testing
 
 @testable import CaseServices
 
 /// Goal: a node refuses a request or query with an unknown field, but skips unknown fields in a
 /// response.
-@Suite struct UnknownFieldTests {
+@Suite(.short) struct UnknownFieldTests {
     /// The protobuf encoding of field 99 with the value 1.
     private let unknown: [UInt8] = [0x98, 0x06, 1]
 

@@ -3,12 +3,13 @@ import Foundation
 import Primitives
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
 /// Goal: a visitor gets their own chat and nothing of anybody's, whatever they type or sign.
-@Suite(.timeLimit(.minutes(2))) struct VisitorTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct VisitorTests {
     private let key = String(repeating: "5f", count: 16)
 
     @Test func aRepeatedBeginReturnsTheChatAndOnlyItsKeyDoes() async throws {

@@ -4,11 +4,12 @@ import Foundation
 import Primitives
 import ProcessSupport
 import RPC
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
-@Suite(.serialized, .timeLimit(.minutes(2))) struct ClusterTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct ClusterTests {
     private func get(_ id: String) -> GetRequest { GetRequest.with { $0.caseIDText = id } }
 
     @Test func threeNodesAreOneCluster() async throws {

@@ -4,6 +4,7 @@ import Foundation
 import Primitives
 import ReplicaStore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
@@ -11,7 +12,7 @@ import Testing
 
 /// After a shard moves to another node, the old node deletes its data, even if it crashes while
 /// doing so. The old node never bootstraps that shard again.
-@Suite(.timeLimit(.minutes(1))) struct LeftShardsTests {
+@Suite(.short, .timeLimit(.minutes(1))) struct LeftShardsTests {
     @Test func shardRemovalIsRecordedPermanently() throws {
         let temporary = try TemporaryDirectory()
         let shard = StoreLocation(directory: temporary.path, name: "shard-0003")

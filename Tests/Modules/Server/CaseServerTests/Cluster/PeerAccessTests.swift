@@ -7,13 +7,14 @@ import NIOPosix
 import Primitives
 import ProcessSupport
 import RPC
+import TestTraits
 import Testing
 
 @testable import CaseServer
 @testable import ShardRuntime
 
 /// Tests access control of the peer service on real nodes.
-@Suite(.timeLimit(.minutes(2))) struct PeerAccessTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct PeerAccessTests {
     /// Reads the method names from peer.proto, so that new methods are tested automatically.
     private static func methods() throws -> [String] {
         try Checkout.text("Protocol/casecluster/v1/peer.proto").split(separator: "\n")

@@ -6,12 +6,13 @@ import ProcessSupport
 import RPC
 import RaftCore
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 @testable import ShardRuntime
 
-@Suite struct PeerOutboxTests {
+@Suite(.short) struct PeerOutboxTests {
     /// Goal: within the outbox's limits no message is lost, duplicated or reordered, and frames
     /// respect their size limit.
     /// Method: add messages and take frames at random. The decoded output must equal the input.
@@ -102,7 +103,7 @@ import Testing
     }
 }
 
-@Suite(.timeLimit(.minutes(1))) struct PeerLinkTests {
+@Suite(.short, .timeLimit(.minutes(1))) struct PeerLinkTests {
     private typealias Identity = PeerRig.Identity
 
     private let authority: PeerAuthority

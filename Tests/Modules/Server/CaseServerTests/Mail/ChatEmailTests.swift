@@ -3,6 +3,7 @@ import Mail
 import Primitives
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
@@ -114,7 +115,7 @@ extension MailTests {
     }
 }
 
-@Suite(.timeLimit(.minutes(2))) struct ChatHintTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct ChatHintTests {
     @Test func hintsReachTheOtherSideOnAnotherNode() async throws {
         let rig = try await ClusterRig.start(shards: 1)
         let (admin, desk, site) = (try rig.adminToken(), rig.nodes[0], rig.nodes[1])

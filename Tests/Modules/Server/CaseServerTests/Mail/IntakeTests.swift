@@ -1,11 +1,12 @@
 import CaseAPI
 import Foundation
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
-@Suite(.timeLimit(.minutes(2))) struct IntakeTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct IntakeTests {
     private func mail(_ id: String, answering: String? = nil, _ text: String) -> Data {
         let reference = answering.map { "In-Reply-To: <\($0)>\r\nReferences: <\($0)>\r\n" } ?? ""
         let mail =

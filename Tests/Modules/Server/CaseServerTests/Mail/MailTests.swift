@@ -3,6 +3,7 @@ import Foundation
 import HTTP2Transport
 import Mail
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
@@ -11,7 +12,7 @@ import Testing
 /// owner.
 /// Method: run a node with a scripted relay that simulates typical failures.
 /// (`Tests/EndToEnd/Mail/test_conversations.py` tests whole conversations with Exim and Dovecot.)
-@Suite(.timeLimit(.minutes(2))) struct MailTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct MailTests {
     struct Scene {
         let node: RunningNode
         let relay: ScriptedRelay

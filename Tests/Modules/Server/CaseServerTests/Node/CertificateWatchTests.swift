@@ -3,12 +3,13 @@ import HTTP2Server
 import HTTP2Transport
 import Logging
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
 /// A running node reloads renewed certificates and warns before a certificate expires.
-@Suite struct CertificateWatchTests {
+@Suite(.short) struct CertificateWatchTests {
     private static let day: Int64 = 86_400
 
     private struct Log: LogHandler {

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
-@Suite struct ConfigurationTests {
+@Suite(.short) struct ConfigurationTests {
     private func load(
         flags: [String: String] = [:],
         environment: [String: String] = [:],

@@ -1,11 +1,12 @@
 import Foundation
 import Primitives
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
-@Suite struct DataDirectoryTests {
+@Suite(.short) struct DataDirectoryTests {
     private let temporary: TemporaryDirectory
 
     init() throws { temporary = try TemporaryDirectory() }

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
 /// The listeners together never get more file descriptors than the node can spare.
-@Suite struct DescriptorSharesTests {
+@Suite(.short) struct DescriptorSharesTests {
     @Test(arguments: [512, 1_024, 4_096, 20_000, 524_288], [1, 16, 64, 1_024])
     func sharesFitTheFileDescriptorLimit(descriptors: Int, shards: Int) {
         let shares = DescriptorShares(descriptors: descriptors, shards: shards, loops: 8)

@@ -1,8 +1,9 @@
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
-@Suite struct IndexPaceTests {
+@Suite(.short) struct IndexPaceTests {
     /// Returns the indexer's share of two cores in percent, over a minute with endless work.
     private func share(othersPercent: Int64, changesPerSecond: Int64) -> Int64 {
         var pace = IndexPace(cores: 2)

@@ -2,12 +2,13 @@ import CaseAPI
 import Foundation
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 @testable import ShardRuntime
 
-@Suite(.serialized, .timeLimit(.minutes(2))) struct MetricsTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct MetricsTests {
 
     /// The documentation lists exactly the exported metrics, with the same descriptions.
     private static func checkDocumentation(of families: [MetricPage.Family]) throws {

@@ -3,12 +3,13 @@ import DiskSimulator
 import Foundation
 import RPC
 import TestSupport
+import TestTraits
 import Testing
 
 @testable import CaseServer
 @testable import ShardRuntime
 
-@Suite(.timeLimit(.minutes(2))) struct NodeTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct NodeTests {
     private let temporary: TemporaryDirectory
 
     init() throws { temporary = try TemporaryDirectory() }

@@ -6,12 +6,13 @@ import NIOCore
 import NIOPosix
 import RPC
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import CaseServer
 
 /// Tests the operations endpoints, which need no token.
-@Suite(.serialized, .timeLimit(.minutes(2))) struct OperationsTests {
+@Suite(.short, .timeLimit(.minutes(2))) struct OperationsTests {
     private func get(_ path: String, _ node: Node) async throws -> OperationsProbe.Answer {
         let address = try #require(node.operationsAddress)
         let target = try #require(RPCTarget(address))
