@@ -1,6 +1,6 @@
-"""The fixtures that the Python tests share, and their report to Deploy/test."""
+"""The fixtures that the Python tests share, and the order in which they run."""
+import collections
 import importlib
-import json
 import os
 import pathlib
 
@@ -15,35 +15,22 @@ from rig import Rig  # noqa: E402
 
 
 def pytest_addoption(parser):
-    parser.addoption("--report", help="appends a JSON line for each test's mark and outcome to this file")
     parser.addoption("--pictures", type=pathlib.Path, help="saves the desk's screenshots in this folder")
 
 
-def write(item, **record):
-    if path := item.config.getoption("report"):
-        with open(path, "a") as file:
-            print(json.dumps({"name": item.nodeid, **record}), file=file)
-
-
 def pytest_itemcollected(item):
-    write(item, mark=next((mark.name for mark in item.iter_markers() if mark.name in ("short", "long", "release")), None))
     if item.get_closest_marker("root") and os.getuid():
         item.add_marker(pytest.mark.skip(reason="needs root, for mounts or namespaces"))
+    if "browser" in item.fixturenames:
+        item.add_marker(pytest.mark.xdist_group("browser"))  # One worker runs them all, one at a time.
+    if mark := item.get_closest_marker("release"):
+        assert f"job_{mark.kwargs.get('job')}()" in (ROOT / "Deploy/Scripts/release-jobs").read_text(), f"{item.nodeid} names no release job"
 
 
-@pytest.hookimpl(wrapper=True)
-def pytest_runtest_makereport(item, call):
-    report = yield
-    if call.when == "call" or not report.passed:
-        write(item, outcome=report.outcome, reason=call.excinfo and reason(item, call.excinfo))
-    return report
-
-
-def reason(item, error):
-    """One line. A failure ends with its place in the test's file, because a timeout's own text does not say where it struck."""
-    lines = [str(entry.lineno + 1) for entry in error.traceback if entry.path == item.path]
-    place = f" (line {', '.join(lines)})" if lines and not error.errisinstance(pytest.skip.Exception) else ""
-    return error.exconly().partition("\n")[0][:300] + place
+def pytest_terminal_summary(terminalreporter):
+    reasons = collections.Counter(report.longrepr[2].removeprefix("Skipped: ") for report in terminalreporter.stats.get("skipped", []))
+    for reason, count in reasons.items():
+        terminalreporter.write_line(f"{count:7} skipped: {reason}")
 
 
 @pytest.fixture

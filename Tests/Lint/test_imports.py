@@ -7,7 +7,6 @@ import pytest
 
 from cluster import ROOT
 
-pytestmark = pytest.mark.short
 LAYERS = {"Base": 0, "Network": 1, "Cluster": 2, "Cases": 3, "Server": 4, "Clients": 4, "Programs": 5, "Tests": 6}
 # These modules have no clock, files, network or threads, so a seed replays them exactly. COpenSSL is there for hashes.
 PURE = {"Primitives", "RaftCore", "ReplicaDriver", "CaseAPI", "CaseModel", "CaseDirectory", "CaseCoordinator", "CaseKnowledge"}
@@ -17,7 +16,7 @@ PURE_MAY_IMPORT = PURE | {"COpenSSL"}
 @pytest.fixture(scope="module")
 def targets(tmp_path_factory):
     """Each target's layer, its declared dependencies, and the modules that it imports, each with a file."""
-    # A scratch path of its own, because the build beside this test locks .build.
+    # A scratch path of its own, because a running build locks .build.
     dump = ["swift", "package", "--scratch-path", tmp_path_factory.mktemp("manifest"), "dump-package"]
     return {target["name"]: {
         "layer": target["path"].removeprefix("Sources/").split("/")[0],
@@ -44,8 +43,14 @@ def test_no_dependency_points_to_a_higher_layer(targets):
                 if LAYERS[targets[other]["layer"]] > LAYERS[target["layer"]]]
 
 
-def test_the_client_needs_only_the_api_and_the_network(targets):
-    assert {name for name in reached(targets, "CaseClient") if targets[name]["layer"] not in ("Base", "Network")} == {"CaseAPI"}
+def test_the_client_holds_no_server_code(targets):
+    assert reached(targets, "CaseClient") == {"CaseAPI", "RPC", "HTTP2Transport", "Primitives", "CNghttp2", "COpenSSL"}
+
+
+def test_the_client_guards_what_only_linux_has(targets):
+    sources = [path for name in {"CaseClient", *reached(targets, "CaseClient")} for path in ROOT.glob(f"Sources/*/{name}/**/*.swift")]
+    assert not [path for path in sources for module in ("Glibc", "FoundationEssentials")
+                if module in path.read_text().replace(f"#if canImport({module})\nimport {module}", "").replace(f"canImport({module})", "")]
 
 
 def test_features_cannot_reach_consensus_or_the_log(targets):

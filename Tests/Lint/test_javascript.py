@@ -3,12 +3,10 @@ import json
 import os
 import subprocess
 
-import pytest
 from deno import find_deno_bin
 
 from cluster import ROOT
 
-pytestmark = pytest.mark.long
 # Deno knows only its own globals, and has no setting for more.
 BROWSER_GLOBALS = """AudioContext CSS CSSStyleSheet DOMParser GainNode Image KeyboardEvent MouseEvent MutationObserver Notification
     OscillatorNode ResizeObserver document focus getSelection history indexedDB innerHeight matchMedia parent""".split()

@@ -10,7 +10,6 @@ import pytest
 
 from cluster import ROOT
 
-pytestmark = pytest.mark.short
 TOOLS = pathlib.Path(sys.executable).parent
 FILES = [path for folder in (".ci", ".github", "Deploy", "Protocol", "Sources", "Tests") for path in sorted((ROOT / folder).rglob("*"))
          if path.is_file() and "Generated" not in path.parts] + [ROOT / "README.md", ROOT / "Package.swift"]
@@ -67,10 +66,18 @@ def test_relative_links_lead_to_a_file_and_a_heading():
 
 
 def test_every_test_script_belongs_to_a_command():
-    """Deploy/test itself finds Swift and Python tests without a command. try-upgrade builds another commit for test_rolling.py."""
-    callers = "".join(path.read_text() for path in files(".py", ".toml"))
+    """try-upgrade builds another commit for test_rolling.py."""
+    callers = "".join(path.read_text() for path in files(".py"))
     assert not [path for path in SCRIPTS if path.is_relative_to(ROOT / "Tests") and os.access(path, os.X_OK)
                 and f"/{path.name}" not in callers and path.name != "try-upgrade"]
+
+
+def test_every_swift_suite_has_a_level():
+    """A test without one would run outside the scheduler, and could make others miss their deadlines."""
+    def lacks_level(text):
+        declarations = re.findall(r"^(?:@Suite|@Test|(?:struct|final class) \w+Tests\b)[^{]*", text, re.M)
+        return not all(re.search(r"\.(short|long|release)\b", declaration) for declaration in declarations)
+    assert not [path for path in files(".swift") if lacks_level(path.read_text())]
 
 
 def test_every_text_is_translated():

@@ -10,8 +10,6 @@ import sys
 
 import pytest
 
-pytestmark = pytest.mark.short
-
 
 @pytest.fixture(scope="module")
 def library(tmp_path_factory):

@@ -73,7 +73,7 @@ class Centre:
         return until(f"the AI agent has handled {case}", done, seconds=120)
 
 
-@pytest.mark.parametrize("deaths", [pytest.param(1, marks=pytest.mark.long), pytest.param(2, marks=pytest.mark.release)])
+@pytest.mark.parametrize("deaths", [1, pytest.param(2, marks=pytest.mark.release(job="channels"))])
 def test_no_case_gets_two_answers_or_none_when_the_coordinator_dies(cluster, protocol, relay, deaths):
     cluster.start(NODES, "--shards", "3", *cluster.peers())
     centre = Centre(cluster, protocol, relay, NODES)

@@ -3,7 +3,6 @@ import concurrent.futures
 import itertools
 import signal
 
-import pytest
 from telephone import CENTRE, leave_voicemail, report, tone
 
 from cluster import DESK, NODES, PATIENCE_SECONDS, Cluster, until
@@ -21,7 +20,6 @@ def staff(cluster):
     cluster.add("pbx", "--role", "intake")
 
 
-@pytest.mark.long
 def test_all_orders_sent_twice_across_a_kill_give_the_same_case():
     with Cluster() as cluster, concurrent.futures.ThreadPoolExecutor(4) as pool:
         cluster.start(NODES, "--shards", "2", *cluster.peers())

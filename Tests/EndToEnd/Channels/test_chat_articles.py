@@ -1,5 +1,4 @@
 """Suggested articles and the AI agent, as a chat's visitor meets them."""
-import pytest
 from playwright.sync_api import expect
 
 from shop import Sam, Shop, Visitor, check_accessibility, inner
@@ -11,7 +10,6 @@ ARTICLES = {
 }
 
 
-@pytest.mark.short
 def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browser):
     sam = Sam(node)
     for name, (title, question, text) in ARTICLES.items():

@@ -59,7 +59,6 @@ def eva(node, browser, samples):
     return screen
 
 
-@pytest.mark.long
 def test_an_agent_holds_several_chats(node, eva, pictures):
     page, keyboard = eva.page, eva.page.keyboard
     field = page.locator("#composer textarea")
@@ -145,7 +144,6 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     eva.see("shop.test/cart", "#customer")
 
 
-@pytest.mark.long
 def test_the_desk_says_that_a_visitor_has_left(node, eva, pictures):
     node.ctl("settings", "set", "chat-email-delay", "5s")
     bo = Visitor(node, "Can I pay by invoice?", name="Bo")
@@ -161,7 +159,6 @@ def test_the_desk_says_that_a_visitor_has_left(node, eva, pictures):
         expect(eva.page.locator("#visitor")).not_to_contain_text("has left")
 
 
-@pytest.mark.long
 def test_the_benchmark_gets_every_line_through(node):
     subprocess.run([
         f"{BIN}/casebench", "chat", "--plaintext", "--server", node.cluster.address(1),

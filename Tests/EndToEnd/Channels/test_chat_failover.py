@@ -109,7 +109,7 @@ class Agent:
             assert error.code() in (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.DEADLINE_EXCEEDED), error
 
 
-@pytest.mark.release
+@pytest.mark.release(job="channels")
 def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer, browser, agents_browser, protocol):
     sam = Agent(cluster, protocol)
     cluster.ctl("admin", "settings", "set", "visitor-cases", str(CHATS))

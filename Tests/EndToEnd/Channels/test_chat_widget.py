@@ -36,7 +36,6 @@ def tab_to(visitor, target, key="Shift+Tab"):
     pytest.fail(f"the keyboard does not reach {target}")
 
 
-@pytest.mark.short
 def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, shop, sam):
     ann = Visitor(browser, viewport={"width": 320, "height": 568})
     requests, keyboard = [], ann.page.keyboard
@@ -103,7 +102,6 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     assert not ann.context.cookies() and not [request for request in requests if (token := request.headers.get("authorization")) and token[7:] in request.url]
 
 
-@pytest.mark.long
 def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(node, browser, shop, sam):
     ann, lost = Visitor(browser).open(shop.address), set()
 
@@ -170,7 +168,6 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
     assert sam.read(target)[-1] == "The switch is stuck too"
 
 
-@pytest.mark.long
 def test_attachments_typing_an_address_and_limits_work_without_storage(node, browser, shop, sam, protocol):
     node.ctl("queue", "set", "default", "--address", "help@example.com")
     node.ctl("settings", "set", "visitor-cases", "1")
@@ -225,7 +222,6 @@ def test_attachments_typing_an_address_and_limits_work_without_storage(node, bro
     expect(ann.box).to_have_value("Too late")
 
 
-@pytest.mark.long
 def test_only_a_listed_site_and_a_valid_jwt_show_a_chat(node, browser, shop, sam):
     node.ctl("widget", "add", "other")
     key, other_key = (node.ctl("widget", "key", name)[0]["key"] for name in ("shop", "other"))

@@ -38,7 +38,6 @@ def sam(node):
     return node.ctl("token", "issue", "sam")[0]["secret"]
 
 
-@pytest.mark.long
 def test_an_admin_sets_chat_and_form_up_without_a_terminal(node, browser, sam, site):
     admin = Screen(browser, node.link("sam"))
     page, preview = admin.page, admin.page.frame_locator("[data-preview]")

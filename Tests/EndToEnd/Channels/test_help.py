@@ -2,7 +2,6 @@
 
 import types
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -12,7 +11,6 @@ from shop import Sam
 RETURNS = "Send it back within **30 days**.\n\n# Before you begin\n\n1. The receipt\n2. [A label](https://post.example/label)"
 
 
-@pytest.mark.short
 def test_the_help_center_is_accessible_and_the_form_suggests_while_one_types(node, browser, pictures):
     sam = Sam(node)
     node.ctl("widget", "add", "shop")

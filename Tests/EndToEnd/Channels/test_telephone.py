@@ -4,7 +4,7 @@ import signal
 
 import pytest
 from playwright.sync_api import expect
-from telephone import CENTRE, Exchange, leave_voicemail, report, tone
+from telephone import Exchange, leave_voicemail, report, tone
 
 from cluster import DESK, NODES, until
 from stage import Screen
@@ -43,7 +43,6 @@ def line(node, samples):
     return Line(node)
 
 
-@pytest.mark.long
 def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(node, browser, samples, line, pictures):
     for subject in ("No light", "Wrong bill"):
         node.ctl("case", "create", subject, "--requester-name", "Ann Lind", "--requester-phone", ANN, token=line.sam)
@@ -111,7 +110,6 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     until("the call back is resolved", lambda: line.case("c5", "missed")["status"] == "resolved")
 
 
-@pytest.mark.long
 def test_events_wait_in_memory_until_the_cluster_has_a_quorum(cluster):
     options = ("--shards", "2", *cluster.peers())
     cluster.start(NODES, *options)
@@ -127,7 +125,7 @@ def test_events_wait_in_memory_until_the_cluster_has_a_quorum(cluster):
     until("the missed call", lambda: [case["title"] for case in cluster.ctl("sam", "case", "list", nodes=[1])] == [f"Call back: {ANN}"])
 
 
-@pytest.mark.parametrize("missed", [pytest.param(2, marks=pytest.mark.long), pytest.param(50, marks=pytest.mark.release)])
+@pytest.mark.parametrize("missed", [2, pytest.param(50, marks=pytest.mark.release(job="channels"))])
 def test_real_calls_through_kamailio_end_with_the_right_cases(node, line, missed):
     eva = node.ctl("token", "issue", "eva")[0]["secret"]
     node.ctl("agent", "set", "eva", "--maximum", "100")

@@ -11,7 +11,6 @@ import pytest
 from cluster import BIN, ROOT, Cluster
 from rig import isolated
 
-pytestmark = pytest.mark.short
 README, SPEC, MODULE = "README.md", "Protocol/Specs/clients.md", "Sources/Clients/CaseClient/CaseClient.docc/CaseClient.md"
 LINES_MAX = 15_000
 # Each example's page, token file and output. The page's own casectl commands make the token.

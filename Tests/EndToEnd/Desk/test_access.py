@@ -5,8 +5,6 @@ import http.cookies
 import re
 import urllib.parse
 
-import pytest
-
 from cluster import DESK, NODES, until
 from mailsystem import PASSWORD, SERVERS, letter, text
 from stage import Node
@@ -24,7 +22,6 @@ def bounce_of(mail):
             b"--b\nContent-Type: message/rfc822\n\n" + bytes(mail) + b"\n--b--\n")
 
 
-@pytest.mark.long
 def test_emailed_links_are_kept_nowhere(cluster, post):
     node, visitor = Node(cluster, "--shards", "2"), Visitor(cluster)
     assert node.token not in cluster.log(1)
@@ -95,7 +92,6 @@ def secrets(relay, name):
     return [re.search(r"https://desk\.example\S*/signin#(\S+)", text(mail))[1] for to, mail in relay.mails if to == name]
 
 
-@pytest.mark.long
 def test_links_and_their_limits_hold_on_every_node(cluster, relay):
     cluster.start(NODES, "--shards", "2", *cluster.peers())
     assert len({re.search(r"/setup#\S+", cluster.log(node))[0] for node in NODES}) == 1

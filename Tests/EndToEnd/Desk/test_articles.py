@@ -1,10 +1,8 @@
 """The script of the articles' editor."""
 
 
-import pytest
 
 
-@pytest.mark.short
 def test_the_editor_previews_and_keeps_a_text_that_a_colleague_has_overtaken(floor, pictures):
     eva, node, page = floor.eva, floor.node, floor.eva.page
     node.ctl("article", "add", "lamp", "--title", "The lamp is red", "--text", "Wait.")

@@ -1,7 +1,6 @@
 """Bulk actions at the desk."""
 
 
-import pytest
 from playwright.sync_api import expect
 
 from cluster import until
@@ -19,7 +18,6 @@ HOLD_DRAFTS = """async () => {
 }"""
 
 
-@pytest.mark.long
 def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser, samples, outbox, pictures):
     sam = node.ctl("token", "issue", "sam")[0]["secret"]
     node.ctl("agent", "add", "door", "--role", "intake")

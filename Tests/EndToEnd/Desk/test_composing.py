@@ -8,8 +8,6 @@ from playwright.sync_api import expect
 
 from stage import Screen
 
-pytestmark = pytest.mark.long
-
 numbers = itertools.count()
 
 

@@ -2,15 +2,12 @@
 
 import re
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import until
 from mailsystem import text
 from stage import Screen
-
-pytestmark = pytest.mark.long
 
 
 def look(pictures, screen, name):

@@ -5,14 +5,12 @@ import pty
 import re
 import subprocess
 
-import pytest
 from playwright.sync_api import expect
 
 from cluster import BIN, ROOT, are_free
 from stage import Screen
 
 
-@pytest.mark.long
 def test_the_demos_links_sign_in_and_ctrl_c_cleans_up(cluster, browser, pictures):
     keyboard, terminal = pty.openpty()
     environment = os.environ | {"CASECLUSTER_BIN": BIN, "CASECLUSTER_DEMO_PORT": str(cluster.port)}

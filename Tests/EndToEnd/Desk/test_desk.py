@@ -10,7 +10,6 @@ import itertools
 import random
 import subprocess
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -24,7 +23,6 @@ ANSWER_BYTES_MAX = 20_000
 NO_REFRESH = "const later = setTimeout; window.setTimeout = (run, wait, ...rest) => wait >= 45000 ? 0 : later(run, wait, ...rest)"
 
 
-@pytest.mark.short
 def test_a_case_is_live_on_three_screens_from_question_to_rating(node, browser, samples, pictures):
     """A customer asks, two agents help, and it ends."""
     node.ctl("requester", "add", "ann", "--address", "ann@kund.example", "--display-name", "Ann Berg")
@@ -76,7 +74,6 @@ def test_a_case_is_live_on_three_screens_from_question_to_rating(node, browser, 
     ann.see("Thank you", "#answer")
 
 
-@pytest.mark.short
 def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples):
     """The node dies under a text: what was typed stays, and arrives once."""
     eva = Screen(browser, samples[0])
@@ -116,7 +113,6 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
 SCREEN = """() => [...document.querySelectorAll("#cases li, #views a")].map(part => part.outerHTML).concat(document.title)"""
 
 
-@pytest.mark.long
 def test_a_live_list_equals_a_fresh_one(node, browser, samples):
     """Random changes by others: what the stream has made of a page is what a fresh page shows."""
     chance = random.Random(SEED)
@@ -183,7 +179,6 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
         assert not screen.asked, f"{view} was asked for {screen.asked} times"
 
 
-@pytest.mark.long
 def test_a_change_reaches_only_the_browsers_that_it_concerns(node):
     command = [
         f"{BIN}/casebench", "browsers", "--plaintext", "--server", node.cluster.address(1),
@@ -193,7 +188,6 @@ def test_a_change_reaches_only_the_browsers_that_it_concerns(node):
     subprocess.run(command, check=True)
 
 
-@pytest.mark.long
 def test_nobody_finds_anothers_draft(node, browser, samples):
     """Two people at one computer, one after the other."""
     eva = Screen(browser, node.link("eva"))
@@ -222,7 +216,6 @@ def test_nobody_finds_anothers_draft(node, browser, samples):
     expect(eva.page.locator("#as-note")).to_be_checked()
 
 
-@pytest.mark.long
 def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
     """Next case, take it, answer it, solve it: without a mouse."""
     nils = Screen(browser, samples[0])
@@ -264,7 +257,6 @@ def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
     nils.see("All is well now.")
 
 
-@pytest.mark.long
 def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pictures):
     """A phone's width, both colours, both languages; small pages; nothing serious for assistive programs."""
     for scheme, locale, width in (("light", "en", 1440), ("dark", "sv", 1440), ("light", "sv", 360)):
@@ -302,7 +294,6 @@ window.EventSource = class extends EventSource {
 };"""
 
 
-@pytest.mark.long
 def test_a_page_and_a_step_cost_few_calls(floor):
     eva, node, page = floor.eva, floor.node, floor.eva.page
     page.add_init_script(NOTE_EVENTS + NO_REFRESH)

@@ -5,7 +5,6 @@ import email.message
 import sqlite3
 import urllib.request
 
-import pytest
 from playwright.sync_api import expect
 
 from mailsystem import picture
@@ -17,9 +16,6 @@ QUOTE = f"\n\nOn 2 Mar 2026, Eva <help@example.com> wrote:\n> Which one? https:/
 PAGE = """<p>Send <span style="text-decoration:line-through">2 chairs</span>, <span style="background:#ff0">1 table</span>,
 <font color="#c00">4 lamps</font> and <span style="background-color:lime;color:black">1 shelf</span>.</p><p dir="rtl">שלום, עולם!</p>
 <p><img src="cid:a@b" width="30"></p><p>Pay at <a href="https://evil.example/">www.bank.example</a></p>"""
-
-
-pytestmark = pytest.mark.long
 
 
 def submit(node, name, text, subtype="plain", answers=None, files=()):

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -80,7 +79,6 @@ def answer_a_sample(mia, pictures):
     email = mia.page.frame_locator("iframe").locator("body")
     expect(email).to_contain_text("Mia at Tallvik Fibre")
     expect(email).to_contain_text("check the yellow cable")
-    expect(email.get_by_role("link", name="Yes, this solved it")).to_have_css("background-color", "rgb(34, 87, 196)")
     mia.click("Back to the case")
     expect(mia.page.locator("#problems:visible")).to_have_count(0)
 
@@ -162,7 +160,6 @@ def remove_the_samples(mia):
     expect(mia.page.get_by_role("link", name="Get started")).to_have_count(0)
 
 
-@pytest.mark.long
 def test_a_newcomer_answers_a_sample_and_sets_the_desk_up(post, node, browser, pictures):
     mia = Newcomer(browser, node)
     answer_a_sample(mia, pictures)

@@ -1,13 +1,11 @@
 """The command palette, the list of keys, and keys that are pressed faster than pages load."""
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import until
 
 
-@pytest.mark.long
 def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
     eva, node, page, keys = floor.eva, floor.node, floor.eva.page, floor.eva.page.keyboard
     field, chosen = page.locator("#composer textarea"), page.locator("#palette [aria-selected]")

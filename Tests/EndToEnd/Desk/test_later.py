@@ -2,7 +2,6 @@
 import datetime
 import zoneinfo
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -12,7 +11,6 @@ from stage import Screen
 ZONE = "Asia/Tokyo"
 
 
-@pytest.mark.long
 def test_a_scheduled_reply_comes_back_whole_into_the_composer(floor, outbox, browser, pictures):
     node, eva = floor.node, Screen(browser, floor.node.link("eva"), timezone_id=ZONE, locale="en")
     floor.eva, page = eva, eva.page
@@ -66,3 +64,7 @@ def test_a_scheduled_reply_comes_back_whole_into_the_composer(floor, outbox, bro
     until("both emails", lambda: len(outbox) == 2)
     assert [part.get_filename() for part in dict(outbox)["kim"].iter_attachments()] == ["waybill.txt"] and "depot" in dict(outbox)
     assert scheduled() is None and floor.said(case) == ["Any news?", "It left today."]
+
+    # The preview's frame runs nothing, but shows the email's colours.
+    page.goto(f"{node.address}/email/preview?case={case}")
+    expect(page.frame_locator("iframe[sandbox='']").get_by_role("link", name="Yes, this solved it")).to_have_css("background-color", "rgb(34, 87, 196)")

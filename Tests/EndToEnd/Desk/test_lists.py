@@ -1,13 +1,11 @@
 """Live lists in two tabs, which share one stream."""
 
 
-import pytest
 from playwright.sync_api import expect
 
 from stage import settle
 
 
-@pytest.mark.long
 def test_lists_are_grouped_filtered_and_live(floor):
     eva, node, page = floor.eva, floor.node, floor.eva.page
     plain, answered, asked, urgent = floor.mails(["Plain", "Answered", "Asked", "Burning"])

@@ -1,10 +1,7 @@
 """A macro's steps run once with its reply, and a refused one is named."""
 
 
-import pytest
 from playwright.sync_api import expect
-
-pytestmark = pytest.mark.long
 
 
 def test_a_macros_steps_stay_with_its_draft(floor, pictures):

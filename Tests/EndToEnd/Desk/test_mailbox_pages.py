@@ -185,7 +185,7 @@ def hostile_html(post, node, browser):
     sam.context.close()
 
 
-@pytest.mark.parametrize("megabytes", [pytest.param(5, marks=pytest.mark.long), pytest.param(25, marks=pytest.mark.release)])
+@pytest.mark.parametrize("megabytes", [5, pytest.param(25, marks=pytest.mark.release(job="desk"))])
 def test_a_new_team_connects_mailboxes_and_exchanges_attachments(post, node, browser, pictures, megabytes):
     admin, eva, case, answer = first_answer(post, node, browser, pictures)
     large_mail(post, eva, answer, megabytes)

@@ -1,12 +1,9 @@
 """A supervisor mentions an agent, who has the desk open."""
 
-import pytest
 from playwright.sync_api import expect
 
 from cluster import until
 from stage import Screen
-
-pytestmark = pytest.mark.long
 
 
 def test_a_mention_is_completed_arrives_live_and_is_read_by_opening_the_case(floor, browser, pictures):

@@ -1,6 +1,5 @@
 """On a new node the first people see the first queue, and staff see problems on every page. Customers don't."""
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -84,7 +83,6 @@ def open_pages_learn_of_a_problem(post, node, browser, pictures, admin, eva, bo)
     expect(eva.page.locator("#problems")).to_be_hidden()
 
 
-@pytest.mark.long
 def test_staff_see_a_problem_on_open_pages_until_it_is_fixed(post, node, browser, pictures):
     admin = Screen(browser, f"{node.address}/signin#{node.token}")
     eva = mailbox_before_people(node, browser, pictures, admin)

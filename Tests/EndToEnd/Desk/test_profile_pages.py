@@ -1,6 +1,5 @@
 """A customer's profile is edited with the keyboard, and completes addresses."""
 
-import pytest
 from playwright.sync_api import expect
 
 NUMBER = "+46701740612"
@@ -46,7 +45,6 @@ def complete_addresses(node, eva, case, pictures):
     expect(page.locator("#field-cc")).to_have_value("bo@kund.example, kim@bakery.example, ")
 
 
-@pytest.mark.long
 def test_a_profile_takes_typed_keys_and_completes_addresses(node, floor, outbox, pictures):
     case, _ = floor.open("No light")
     edit_beside_the_case(floor, case, pictures)

@@ -2,7 +2,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from cluster import until
@@ -11,7 +10,6 @@ from cluster import until
 LAMPS = 60
 
 
-@pytest.mark.long
 def test_a_result_opens_at_its_message_and_short_pages_go_on(node, floor, pictures):
     eva, page, sam = floor.eva, floor.eva.page, floor.tokens["sam"]
     case, _ = floor.mail("A new delivery")

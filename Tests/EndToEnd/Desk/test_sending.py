@@ -7,8 +7,6 @@ from playwright.sync_api import expect
 
 from cluster import until
 
-pytestmark = pytest.mark.long
-
 
 def test_a_reply_waits_for_undo_and_leaves_once(floor):
     eva, node, page = floor.eva, floor.node, floor.eva.page

@@ -1,11 +1,9 @@
 """The script of the settings."""
 
-import pytest
 
 from stage import Screen
 
 
-@pytest.mark.long
 def test_the_list_of_holidays_grows_and_shrinks(node, browser):
     admin = Screen(browser, node.link("admin"))
     admin.page.goto(f"{node.address}/settings")

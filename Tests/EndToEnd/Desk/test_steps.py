@@ -2,12 +2,10 @@
 
 import datetime
 
-import pytest
 from playwright.sync_api import expect
 
 from stage import Screen, box_of
 
-pytestmark = pytest.mark.long
 TOKYO = datetime.timezone(datetime.timedelta(hours=9))
 
 

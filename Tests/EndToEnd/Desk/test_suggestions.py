@@ -5,7 +5,6 @@ import secrets
 import urllib.parse
 import urllib.request
 
-import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
@@ -38,7 +37,6 @@ def assert_accessible(page):
     assert not [(fault["id"], fault["nodes"][0]["html"]) for fault in faults if fault["impact"] in ("serious", "critical")]
 
 
-@pytest.mark.long
 def test_an_agent_answers_with_articles(node, floor, pictures):
     eva, page, keyboard = floor.eva, floor.eva.page, floor.eva.page.keyboard
     field, titles, panel = page.locator("#composer textarea"), page.locator("#aids [data-read] span.cut"), page.locator("#aids .panel")
@@ -129,7 +127,6 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     expect(page.locator("main textarea[name=text]")).to_have_value("A technician comes.")
 
 
-@pytest.mark.long
 def test_a_chat_is_taken_over_with_a_summary_and_a_draft(node, floor, pictures):
     eva, page, keyboard = floor.eva, floor.eva.page, floor.eva.page.keyboard
     field, titles, panel = page.locator("#composer textarea"), page.locator("#aids [data-read] span.cut"), page.locator("#aids .panel")

@@ -3,7 +3,6 @@
 
 import re
 
-import pytest
 from playwright.sync_api import expect
 
 from cluster import until
@@ -14,9 +13,6 @@ HIDE = """isHidden => {
         Object.defineProperty(document, name, { configurable: true, get: () => value });
     document.dispatchEvent(new Event("visibilitychange"));
 }"""
-
-
-pytestmark = pytest.mark.long
 
 
 def test_a_writer_is_warned_of_others_news(floor):

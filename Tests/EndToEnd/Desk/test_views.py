@@ -1,9 +1,6 @@
 """A saved view is live."""
 
-import pytest
 from playwright.sync_api import expect
-
-pytestmark = pytest.mark.long
 
 
 def test_a_filtered_list_becomes_a_live_view(floor, pictures):

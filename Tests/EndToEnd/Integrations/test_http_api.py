@@ -28,7 +28,6 @@ def document(cluster):
     return json.load(urllib.request.urlopen(f"http://{cluster.address(1, DESK)}/openapi.json"))
 
 
-@pytest.mark.short
 def test_the_guides_curl_commands_work(cluster, api):
     env = os.environ | {"TOKEN": api.token, "DESK": f"http://{cluster.address(1, DESK)}", "CASE": api.create(), "no_proxy": "*"}
     for page in ("README.md", "Deploy/Guide/api.md"):
@@ -39,7 +38,6 @@ def test_the_guides_curl_commands_work(cluster, api):
             assert done.returncode == 0, (command, done.stdout)
 
 
-@pytest.mark.short
 def test_a_forbidden_change_reaches_no_log_through_any_node(cluster):
     cluster.start(NODES, "--shards", "1", *cluster.peers())
     cluster.ctl("admin", "requester", "add", "ann")
@@ -51,7 +49,7 @@ def test_a_forbidden_change_reaches_no_log_through_any_node(cluster):
     assert (b"permitted-team" in stored, b"forbidden-team" in stored) == (True, False)
 
 
-@pytest.mark.release
+@pytest.mark.release(job="api")
 def test_connects_client_and_openapis_validator_agree(cluster, api, protocol):
     import openapi_spec_validator
     from connectrpc import client, compat, errors, method
@@ -70,7 +68,7 @@ def test_connects_client_and_openapis_validator_agree(cluster, api, protocol):
         assert refusal.value.code.value == "invalid_argument" and refusal.value.details
 
 
-@pytest.mark.release
+@pytest.mark.release(job="api")
 @pytest.mark.timeout(1_800)
 def test_ten_minutes_of_generated_requests_find_no_server_error(cluster, api):
     cluster.ctl("admin", "agent", "set", "crm", "--admin")
@@ -83,7 +81,7 @@ def test_ten_minutes_of_generated_requests_find_no_server_error(cluster, api):
     assert Api(cluster, "crm")("Directory/Me")["admin"]  # The node has closed the first connection, which was idle.
 
 
-@pytest.mark.release
+@pytest.mark.release(job="api")
 def test_print_the_processor_time_of_json_and_grpc(cluster, api, protocol):
     """A benchmark. h2load sends the same call both ways, one at a time on each connection, in alternating rounds."""
     def seconds():

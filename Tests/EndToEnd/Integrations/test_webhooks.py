@@ -24,7 +24,6 @@ def sam(cluster):
     return Api(cluster, "sam")
 
 
-@pytest.mark.long
 def test_a_restored_cluster_sends_nothing_until_it_is_opened_and_pauses_a_removed_webhook(cluster, sam):
     def now():
         return datetime.datetime.now(datetime.UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
@@ -73,7 +72,7 @@ def write(cluster, name, count, pause=0):
 
 
 @pytest.mark.timeout(1_800)
-@pytest.mark.parametrize("count", [pytest.param(600, marks=pytest.mark.long), pytest.param(100_008, marks=pytest.mark.release)])
+@pytest.mark.parametrize("count", [600, pytest.param(100_008, marks=pytest.mark.release(job="webhooks"))])
 def test_no_event_is_lost_or_overtaken_while_coordinators_are_killed(cluster, count):
     def coordinator():
         return until("a coordinator", lambda: cluster.ctl("admin", "cluster", "status")[0]["coordinator"])

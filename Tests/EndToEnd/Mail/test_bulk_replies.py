@@ -52,7 +52,7 @@ def in_the_terminal(cluster, listed):
         assert [json.loads(line)["outcome"] for line in done.stdout.splitlines()] == ["done"] * len(listed)
 
 
-@pytest.mark.release
+@pytest.mark.release(job="mail")
 @pytest.mark.timeout(1_800)
 @pytest.mark.parametrize("answer", [at_the_desk, in_the_terminal])
 def test_each_of_500_customers_gets_one_email_while_nodes_are_killed(cluster, answer, count=500):

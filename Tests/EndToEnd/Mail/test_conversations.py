@@ -160,8 +160,8 @@ def mailroom(cluster):
 
 
 @pytest.mark.parametrize("conversations, kills", [
-    pytest.param(20, 1, marks=pytest.mark.long),
-    pytest.param(1_000, 40, marks=[pytest.mark.release, pytest.mark.timeout(3_600)]),
+    (20, 1),
+    pytest.param(1_000, 40, marks=[pytest.mark.release(job="conversations"), pytest.mark.timeout(3_600)]),
 ])
 def test_no_email_is_lost_or_on_two_cases(cluster, mailroom, conversations, kills):
     desk, done = Desk(cluster), threading.Event()

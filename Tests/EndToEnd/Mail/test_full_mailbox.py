@@ -19,8 +19,8 @@ def peak_bytes(cluster):
 
 
 @pytest.mark.parametrize("mails, megabytes, kills", [
-    pytest.param(100, 5, 1, marks=pytest.mark.long),
-    pytest.param(10_000, 500, 5, marks=[pytest.mark.release, pytest.mark.timeout(3_600)]),
+    (100, 5, 1),
+    pytest.param(10_000, 500, 5, marks=[pytest.mark.release(job="full-mailbox"), pytest.mark.timeout(3_600)]),
 ])
 def test_each_email_becomes_exactly_one_case_or_comment(post, cluster, mails, megabytes, kills):
     sizes, files, peak = [], {}, 0

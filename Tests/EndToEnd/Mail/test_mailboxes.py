@@ -103,7 +103,6 @@ def replies_are_found(cluster, post, lamp, reply):
     assert len(post.files("help", "Junk")) == 1 and not cases(cluster, "Spam")
 
 
-@pytest.mark.long
 def test_each_queue_gets_its_email_once(cluster, post):
     connect(cluster, "help")
     connect(cluster, "billing")
@@ -116,7 +115,6 @@ def test_each_queue_gets_its_email_once(cluster, post):
     assert sorted(found["queue"] for found in cases(cluster, "Notice")) == ["billing", "help"]
 
 
-@pytest.mark.long
 def test_another_cluster_keeps_its_thread(cluster, post):
     connect(cluster, "help")
     cluster.ctl("admin", "queue", "set", "help", "--acknowledge")
@@ -126,7 +124,6 @@ def test_another_cluster_keeps_its_thread(cluster, post):
     assert post.take("cy")["In-Reply-To"].strip() == theirs["Message-ID"]
 
 
-@pytest.mark.long
 def test_closing_waits_for_a_mailbox_that_is_locked(cluster, post):
     connect(cluster, "help"), connect(cluster, "billing")
     put(post, "help", letter("Lamp", "It is dark."))
@@ -147,7 +144,6 @@ def test_closing_waits_for_a_mailbox_that_is_locked(cluster, post):
     until("the closing", lambda: cases(cluster, "Lamp")[0]["status"] == "closed")
 
 
-@pytest.mark.long
 def test_an_email_that_cannot_be_moved_is_copied_once(cluster, post):
     """The server has no MOVE, and lets the user copy but not delete."""
     connect(cluster, "help")
@@ -164,7 +160,6 @@ def test_an_email_that_cannot_be_moved_is_copied_once(cluster, post):
     assert len(post.files("help", "Cases")) == before + 3
 
 
-@pytest.mark.long
 def test_an_email_that_kills_its_node_twice_is_refused(cluster, post):
     connect(cluster, "help")
     large = letter("Large", "Here.")
@@ -191,7 +186,6 @@ def set_up(post, cluster):
     cluster.ctl("admin", "queue", "add", "billing", "--team", "default")
 
 
-@pytest.mark.short
 def test_old_email_junk_sent_and_a_refused_sign_in_keep_a_conversation_whole(cluster, post):
     lamp = old_email_waits_for_the_admin(cluster, post)
     reply = refused_sending_pauses(cluster, post, lamp)

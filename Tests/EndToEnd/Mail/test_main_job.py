@@ -14,8 +14,7 @@ EMAILS = pathlib.Path(os.environ.get("CASECLUSTER_SHARED", "/nowhere")) / "intak
 REPLY, SOLUTION = "Which lamp is dark?", "Please change the fuse."
 
 
-@pytest.mark.long
-@pytest.mark.skipif(not EMAILS.exists(), reason="needs the emails that CASECLUSTER_SHARED names")
+@pytest.mark.skipif(not EMAILS.exists(), reason="needs the folder that CASECLUSTER_SHARED names")
 def test_an_email_is_answered_resolved_and_archived_although_a_node_is_killed(post, rig, browser):
     rig.found()
     rig.add("eva", "--team", "default")

@@ -301,7 +301,7 @@ def set_up(trial, relay):
         cluster.add(*line.split())
 
 
-@pytest.mark.parametrize("actions", [pytest.param(150, marks=pytest.mark.long), pytest.param(1_500, marks=pytest.mark.release)])
+@pytest.mark.parametrize("actions", [150, pytest.param(1_500, marks=pytest.mark.release(job="mail"))])
 def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
     trial = Trial(cluster, SEED)
     set_up(trial, relay)

@@ -12,7 +12,7 @@ from mailsystem import letter, text
 STEP_SECONDS = 4
 
 
-@pytest.mark.parametrize("nodes", [pytest.param([1], marks=pytest.mark.long), pytest.param([1, 2, 3], marks=pytest.mark.release)], ids=["one", "three"])
+@pytest.mark.parametrize("nodes", [[1], pytest.param([1, 2, 3], marks=pytest.mark.release(job="mail"))], ids=["one", "three"])
 def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster, relay, nodes):
     shift, ahead, running = cluster.work / "shift", 0, list(nodes)
 

@@ -1,12 +1,10 @@
 """The sample cases on three nodes: their customers reply, their email stays in, and only they are removed."""
-import pytest
 
 from cluster import NODES, until
 
 FORGED = "From: Ann Berg <ann.berg@example.com>\nTo: help@example.com\nSubject: A real one\nMessage-ID: <1@example.com>\n\nHelp!"
 
 
-@pytest.mark.long
 def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     cluster.start(NODES, "--shards", "3", *cluster.peers())
     cluster.add("mia", "--role", "supervisor", "--team", "default")

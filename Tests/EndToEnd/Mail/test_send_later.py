@@ -84,8 +84,8 @@ def send_round(desk, quiet, kill_before):
 
 
 @pytest.mark.parametrize("kills, quiet", [
-    pytest.param([0.4], 2, marks=pytest.mark.long),
-    pytest.param([None, None, None, 3, 2, 1, 0.5, 0.25, 0.1, 0.02], 6, marks=[pytest.mark.release, pytest.mark.timeout(900)]),
+    ([0.4], 2),
+    pytest.param([None, None, None, 3, 2, 1, 0.5, 0.25, 0.1, 0.02], 6, marks=[pytest.mark.release(job="mail"), pytest.mark.timeout(900)]),
 ])
 def test_a_scheduled_email_leaves_once_and_never_early_unless_the_customer_wrote(post, cluster, kills, quiet):
     desk, killed = Desk(cluster, post), None

@@ -41,7 +41,7 @@ def flagged(mail):
     return mail
 
 
-@pytest.mark.parametrize("count", [pytest.param(6, marks=pytest.mark.long), pytest.param(1_000, marks=pytest.mark.release)])
+@pytest.mark.parametrize("count", [6, pytest.param(1_000, marks=pytest.mark.release(job="mail"))])
 def test_no_spam_is_in_a_queue_and_each_can_be_restored(node, relay, count):
     desk = Desk(node, relay)
     node.cluster.call_seconds = 300
@@ -69,7 +69,6 @@ def test_no_spam_is_in_a_queue_and_each_can_be_restored(node, relay, count):
     assert [name for name, _ in desk.sent] == ["ann"]
 
 
-@pytest.mark.long
 def test_spam_blocks_its_sender_but_never_their_reply_to_our_email(node, relay):
     desk = Desk(node, relay)
     first = letter("Offer", "Cheap pills")

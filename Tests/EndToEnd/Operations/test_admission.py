@@ -27,7 +27,6 @@ def peers():
         yield peers
 
 
-@pytest.mark.short
 def test_a_cluster_is_founded_grows_and_shrinks(peers):
     for node in NODES:
         peers.launch(node)
@@ -62,7 +61,6 @@ def test_a_cluster_is_founded_grows_and_shrinks(peers):
     until("the name is back under a new id", lambda: peers.voters() == {1, 2, 3, 5})
 
 
-@pytest.mark.long
 def test_the_rescue_file_gives_three_nodes_again(peers):
     peers.start(NODES, "--bootstrap")
     peers.add("sara", "--role", "supervisor")
@@ -90,7 +88,6 @@ def test_the_rescue_file_gives_three_nodes_again(peers):
     assert len(peers.ctl("sara", "case", "list")) == 1 and contents(peers.work / "data-1/tls/ca.pem") == authority
 
 
-@pytest.mark.long
 def test_a_node_renews_its_certificates(peers):
     alone = ["--peers", peers.address(1), "--bootstrap"]
     peers.start([1], *alone, program=peers.shifted(days=-3_700) + CASENODE)
@@ -99,7 +96,6 @@ def test_a_node_renews_its_certificates(peers):
     assert "OK" in peers.run("openssl", "verify", "-CAfile", "data-1/tls/ca.pem", "data-1/tls/peer.pem")
 
 
-@pytest.mark.long
 def test_a_disk_that_returns_during_its_replacement_stays(peers):
     disk = peers.work / "data-3"
     peers.start(NODES, "--bootstrap")

@@ -239,9 +239,8 @@ def set_up(rig, post):
     until("Prometheus scrapes all nodes", lambda: get(f"http://{PROMETHEUS}/-/ready") and len(query("up == 1")) == len(NODES))
 
 
-@pytest.mark.release
 @pytest.mark.root
-@pytest.mark.parametrize("name", TRIALS)
+@pytest.mark.parametrize("name", [pytest.param(name, marks=pytest.mark.release(job=f"alerts-{index % 3 + 1}")) for index, name in enumerate(TRIALS)])
 @isolated
 def test_a_fault_raises_its_own_alert_and_no_other(post, rig, name):
     set_up(rig, post)

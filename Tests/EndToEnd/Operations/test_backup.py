@@ -41,7 +41,6 @@ def objects(cluster, pattern="**/[!.]*"):
     return {path for path in cluster.work.glob(f"backup/{pattern}") if path.is_file()}
 
 
-@pytest.mark.long
 def test_a_backup_survives_outages_refuses_gaps_and_forks_and_finds_damage(cluster):
     place = cluster.work / "backup"
     start(cluster)

@@ -35,7 +35,7 @@ def call(rig, *words):
     return rig.run(f"{BIN}/casectl", *words, *rig.trust, "--server", "127.0.0.1:7400", "--token-file", "sara.token", "--output", "json")
 
 
-@pytest.mark.release
+@pytest.mark.release(job="scale")
 @pytest.mark.root
 @pytest.mark.parametrize("name", ["haproxy", "nginx"])
 @isolated

@@ -2,7 +2,6 @@
 import os
 import shutil
 
-import pytest
 from test_backup import backup, create, objects, start
 
 from cluster import until
@@ -18,7 +17,6 @@ def await_backup(cluster, time):
     until("the backup catches up", lambda: (backup(cluster, "status")["restorable_until"] or "") > time)
 
 
-@pytest.mark.long
 def test_the_drill_names_each_object_and_a_restore_loses_one_attachment_at_most(cluster):
     def restore(*options, node=9):
         report = cluster.offline(node, "restore", "--rescue-file", "rescue.json", "--replace", *options)
@@ -86,7 +84,6 @@ def test_the_drill_names_each_object_and_a_restore_loses_one_attachment_at_most(
     cluster.ctl("bo", "case", "list")
 
 
-@pytest.mark.long
 def test_a_large_file_during_an_outage_tears_no_gap(cluster):
     cluster.start([1], "--checkpoint-milliseconds", "200")
     cluster.add("sara", "--role", "supervisor")

@@ -74,14 +74,13 @@ def check_that_embeddings_are_mixed_in_while_their_endpoint_works(node):
         assert suggest() == plain
 
 
-@pytest.mark.short
 def test_suggestions_follow_articles_readers_and_endpoint(node):
     check_that_customers_get_what_public_articles_alone_give(node)
     check_that_embeddings_are_mixed_in_while_their_endpoint_works(node)
 
 
-@pytest.mark.release
-@pytest.mark.skipif(not QUESTIONS.exists(), reason="needs the questions that CASECLUSTER_SHARED names")
+@pytest.mark.release(job="models")
+@pytest.mark.skipif(not QUESTIONS.exists(), reason="needs the folder that CASECLUSTER_SHARED names")
 def test_a_real_embedding_model_finds_a_banks_articles(node):
     known = {}
     for row in (QUESTIONS / "bank-known.tsv").read_text().splitlines()[1:]:

@@ -117,7 +117,6 @@ def suggestions_do_without_a_failing_embedding_model(desk, model):
     until("the problem is gone", lambda: "embeddings" not in desk.problems())
 
 
-@pytest.mark.short
 def test_no_model_leaks_a_secret_or_stops_the_work(node):
     desk = Desk(node)
     with refused("no language model is set"):
@@ -135,7 +134,7 @@ def test_no_model_leaks_a_secret_or_stops_the_work(node):
     assert len(counts) == 2 and min(counts) >= 2
 
 
-@pytest.mark.release
+@pytest.mark.release(job="models")
 def test_real_models_embed_draft_and_summarize(node):
     desk = Desk(node)
     with llama("all-MiniLM-L6-v2", "--embeddings", "--pooling", "mean") as url:

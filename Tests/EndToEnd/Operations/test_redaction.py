@@ -8,11 +8,8 @@ import subprocess
 import urllib.parse
 import urllib.request
 
-import pytest
-
 from cluster import DESK, contents, until
 
-pytestmark = pytest.mark.long
 CARD, MASKED = "4012 8888 8888 1881", "XXXX XXXX XXXX 1881"
 
 

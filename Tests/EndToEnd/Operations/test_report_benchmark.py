@@ -6,7 +6,7 @@ import pytest
 from cluster import BIN, Cluster, until
 
 
-@pytest.mark.release
+@pytest.mark.release(job="reports")
 @pytest.mark.timeout(1_800)
 @pytest.mark.parametrize("cases, shards, repeats", [(100, 1, 1), (1_000_000, 16, 9)])
 def test_reports_on_a_year_add_up(cases, shards, repeats):

@@ -71,9 +71,9 @@ def pool():
 
 
 @pytest.mark.parametrize("place, cases, rate, shards", [
-    pytest.param("directory", 200, 30, "3", marks=pytest.mark.short),
-    pytest.param("s3", 200, 30, "3", marks=[pytest.mark.long, pytest.mark.timeout(900)]),
-    pytest.param("s3", 100_000, 500, "16", marks=[pytest.mark.release, pytest.mark.timeout(3_600)]),
+    ("directory", 200, 30, "3"),
+    pytest.param("s3", 200, 30, "3", marks=[pytest.mark.timeout(900)]),
+    pytest.param("s3", 100_000, 500, "16", marks=[pytest.mark.release(job="restore"), pytest.mark.timeout(3_600)]),
 ], indirect=["place"])
 def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluster, protocol, pool, cases, rate, shards):
     written = []  # Each case's id, and the times at which it was sent and acknowledged.
@@ -203,7 +203,6 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     print(f"no mail left before the opening; then 2 did, {held['waiting_mails']} were withheld, and the lost mail was read again")
 
 
-@pytest.mark.long
 def test_the_sent_folder_has_the_number_of_a_case_that_the_backup_missed(post, cluster):
     cluster.start([1], "--shards", "2")
     cluster.add("sara", "--role", "supervisor")

@@ -3,12 +3,8 @@ import json
 import re
 import signal
 
-import pytest
-
 from cluster import NODES, ROOT, until
 from rig import MONITORING
-
-pytestmark = pytest.mark.long
 
 
 def test_alerts_and_dashboard_name_metrics_and_runbooks_that_exist(rig):

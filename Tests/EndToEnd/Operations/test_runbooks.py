@@ -7,7 +7,6 @@ PAGES = [page.stem for page in sorted(ROOT.glob("Deploy/Guide/runbooks/*.md")) i
 NEED_ROOT = {"full-disk", "three-machines"}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("page", [pytest.param(page, marks=[pytest.mark.root] * (page in NEED_ROOT)) for page in PAGES])
 def test_a_page_works_as_written(cluster, page):
     run_script("Tests/EndToEnd/Operations/try-runbooks", page, CASECLUSTER_TRY_PORT=str(cluster.port))

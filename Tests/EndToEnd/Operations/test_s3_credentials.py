@@ -19,7 +19,7 @@ ROLE = "arn:aws:iam::123456789012:role/backup"
 POLICY = json.dumps({"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "*", "Resource": "*"}]})
 
 
-@pytest.mark.release
+@pytest.mark.release(job="restore")
 @pytest.mark.parametrize("source", ["given", "web identity", "container"])
 def test_a_backup_takes_temporary_credentials(cluster, monkeypatch, request, source):
     def call(service, **form):

@@ -60,7 +60,7 @@ def grow(cluster, count, shards):
     until(f"the shards are spread over {count} nodes", is_even, 600)
 
 
-@pytest.mark.release
+@pytest.mark.release(job="scale")
 @pytest.mark.timeout(1_800)
 @pytest.mark.parametrize("shards", [16, 64, 256])
 def test_added_nodes_take_their_share_of_the_writes(cluster, shards):

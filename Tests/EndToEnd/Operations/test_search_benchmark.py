@@ -8,8 +8,8 @@ from cluster import BIN
 
 
 @pytest.mark.parametrize("cases, only", [
-    pytest.param(200, "order or customer", marks=pytest.mark.long),
-    pytest.param(20_000, "s", marks=[pytest.mark.release, pytest.mark.timeout(1_800)]),
+    (200, "order or customer"),
+    pytest.param(20_000, "s", marks=[pytest.mark.release(job="scale"), pytest.mark.timeout(1_800)]),
 ])
 def test_the_search_benchmark_fills_a_node_once(node, tmp_path, cases, only):
     def run(only):

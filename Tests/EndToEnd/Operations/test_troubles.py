@@ -9,7 +9,6 @@ import pytest
 from cluster import until
 
 PTRACE_DETACH, PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_ALL = 17, 0x4206, 0x4207, 0x4000_0000
-pytestmark = pytest.mark.long
 
 
 def expect(rig, *wanted):

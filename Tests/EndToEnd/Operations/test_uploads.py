@@ -82,7 +82,6 @@ def ann(cluster):
     return Customer(cluster, "ann")
 
 
-@pytest.mark.long
 def test_stalled_uploads_block_nobody_and_are_cut_off(cluster, ann):
     thieves = [Customer(cluster, f"thief{number}") for number in range(3)]
     by_grpc = thieves[0].stall_by_grpc()
@@ -110,7 +109,6 @@ def case_in(cluster, customer, shard=None):
             return case, found
 
 
-@pytest.mark.long
 def test_stored_uploads_keep_to_their_budgets_and_go_with_an_erasure(cluster, ann):
     thief = Customer(cluster, "hoarder")
     own, shard = case_in(cluster, ann)

@@ -1,12 +1,10 @@
 """Stored data is standard Protocol Buffers, and data of an older format is refused and left as it is."""
 import subprocess
 
-import pytest
 from google.protobuf import symbol_database
 
 from cluster import CASENODE, PATIENCE_SECONDS, ROOT, until
 
-pytestmark = pytest.mark.short
 OPTIONS = ["--shards", "1", "--log-segment-bytes", "65536"]
 MAIL = "From: Ann <ann@example.net>\nTo: help@example.com\nCc: ben@example.net\nSubject: Mörkt\nMessage-ID: <1@example.net>\n\nIt is dark.\n"
 CREATE = ["case", "create", "--message", "No light.", "--requester-name", "Åsa", "--tag", "lamp", "--field", "order=7", "--as-owner"]

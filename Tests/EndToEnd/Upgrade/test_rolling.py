@@ -8,8 +8,6 @@ import contextlib
 import os
 import threading
 
-import pytest
-
 from cluster import BIN, CASENODE, NODES, PATIENCE_SECONDS, Refused, until
 
 GIVEN = os.environ.get("CASECLUSTER_OLD_CASENODE")
@@ -47,7 +45,6 @@ def load(cluster, solved):
         client.result()
 
 
-@pytest.mark.short
 def test_no_client_sees_an_upgrade_or_a_rollback(cluster):
     solved = []
     options = ["--shards", "3", *cluster.peers()]

@@ -194,7 +194,7 @@ import WebPages
         }
     }
 
-    @Test func theLargestFileFitsInBase64() async throws {
+    @Test(.long) func theLargestFileFitsInBase64() async throws {
         try await withCentre { centre, node in
             let content = JSON.string(Data(repeating: 0xA7, count: 25 << 20).base64EncodedString())
             let upload: JSON = [

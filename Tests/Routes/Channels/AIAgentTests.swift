@@ -258,7 +258,7 @@ private struct Turn: Equatable {
         }
     }
 
-    @Test func noInjectionOrModelGetsAWordToACustomer() async throws {
+    @Test(.long) func noInjectionOrModelGetsAWordToACustomer() async throws {
         let (texts, paths) = (Self.injections, Locked<[String]>([]))
         let liar = try await startLiar(paths)
         try await withAgent { centre, node, outbox in

@@ -180,7 +180,7 @@ import Testing
 
     @Test func aTriggersTestListsTheCasesOnWhichItThenActs() async throws { try await predict(40) }
 
-    @Test func aTriggersTestIsRightForAThousandCases() async throws { try await predict(1_000) }
+    @Test(.release) func aTriggersTestIsRightForAThousandCases() async throws { try await predict(1_000) }
 
     private func predict(_ count: Int) async throws {
         try await withNight { centre, node in

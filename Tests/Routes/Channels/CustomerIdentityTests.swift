@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    @Test func anErasedProfileLeavesEveryFile() async throws {
+    @Test(.long) func anErasedProfileLeavesEveryFile() async throws {
         try await withCentre(shards: 4) { centre, node in
             // Another process reads, because closing a file here would drop SQLite's locks on it.
             func search() async throws -> Int32 {

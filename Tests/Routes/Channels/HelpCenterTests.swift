@@ -106,7 +106,7 @@ import Testing
         }
     }
 
-    @Test func aFloodOfSearchesKeepsNobodyFromReadingOrWriting() async throws {
+    @Test(.long) func aFloodOfSearchesKeepsNobodyFromReadingOrWriting() async throws {
         try await withCentre { _, node in
             try await addArticles(node)
             check(

@@ -7,25 +7,40 @@ import Testing
         try await withNode { node in
             let sam = try await node.add("sam", .supervisor) { $0.admin = true }
             let (eva, ann) = try await (node.add("eva"), node.add("ann", .requester))
-            let (fixed, server) = ("Can I get a fixed IP address?", "I need a fixed IP address for my server")
+            let (fixed, server) = (
+                "Can I get a fixed IP address?", "I need a fixed IP address for my server"
+            )
             let (bulb, invoice) = ("How do I change the bulb?", "When is my invoice due?")
             func ask(_ text: String) async throws -> String {
                 let id = try await node.ctl("case create --message", text, as: ann)[0]["id"].text
                 try await until("the AI agent answers or hands over") { () -> Bool in
-                    try await node.ctl("case history \(id)", as: sam).items.contains { $0.pick("articles", "hand_over") != [.null, .null] }
+                    try await node.ctl("case history \(id)", as: sam).items.contains {
+                        $0.pick("articles", "hand_over") != [.null, .null]
+                    }
                 }
                 return id
             }
             func questions() async throws -> [[String]] {
-                try await node.ctl("assistant questions", as: sam).items.map { $0["questions"].texts("text") }
+                try await node.ctl("assistant questions", as: sam).items.map {
+                    $0["questions"].texts("text")
+                }
             }
 
             let desk = try await node.signIn("sam")
             try await desk.visit("/ai-agent")
             desk.see("There are no articles yet.", in: "main")
             desk.see("No queue uses the AI agent.", in: "main")
-            for (name, title, question) in [("bulb", "Change the bulb", bulb), ("invoice", "Your invoice", invoice)] {
-                try await node.ctl("article add \(name) --public --automatic --title", title, "--question", question, "--text", "\(title): see the leaflet.")
+            for (name, title, question) in [
+                ("bulb", "Change the bulb", bulb), ("invoice", "Your invoice", invoice),
+            ] {
+                try await node.ctl(
+                    "article add \(name) --public --automatic --title",
+                    title,
+                    "--question",
+                    question,
+                    "--text",
+                    "\(title): see the leaflet."
+                )
             }
             try await node.ctl("article add recall --title 'Secret recall' --text 'Say nothing.'")
             try await node.ctl("queue set default --ai-agent")
@@ -36,12 +51,17 @@ import Testing
             let unknown = try await [ask("Hello,\n\n\(fixed)"), ask("Hello,\n\n\(server)")]
             let history = try await node.ctl("case history \(helped)", as: ann).items
             let quote = try require(history.map { $0["articles"] }.first { $0 != .null })
-            check(quote["article"], is: ["id": "bulb", "title": "Change the bulb", "version": .null])
+            check(
+                quote["article"],
+                is: ["id": "bulb", "title": "Change the bulb", "version": .null]
+            )
             check(quote.pick("suggested", "lead_thousandths"), is: [[], 0])
             check(try await questions(), is: [[server, fixed], [invoice]])
             let days = try await node.ctl("stats").items.filter { $0["closed"] != 0 }
             check(days.map { $0.pick("resolved", "resolved_by_ai") }, is: [[0, 1]])
-            for (caller, verb) in [(eva, "report"), (eva, "questions"), (ann, "report"), (node.admin, "questions")] {
+            for (caller, verb) in [
+                (eva, "report"), (eva, "questions"), (ann, "report"), (node.admin, "questions"),
+            ] {
                 try await node.ctl("assistant \(verb)", as: caller, refuses: "supervisor")
             }
 
@@ -70,7 +90,10 @@ import Testing
 
             try await desk.visit("/ai-agent/threshold")
             desk.see("Based on 1 case", in: "main")
-            desk.see(["0.20 In use", "1 (100%)", "1 (100%)", "0", "0"], in: "tr:has-text(In use) td")
+            desk.see(
+                ["0.20 In use", "1 (100%)", "1 (100%)", "0", "0"],
+                in: "tr:has-text(In use) td"
+            )
             try await desk.submit(["threshold": "high"])
             desk.see("Enter a number from 0 to 1", in: "main")
             check(try desk.field("threshold").value, is: "high")
@@ -86,7 +109,10 @@ import Testing
             try await node.ctl("case erase \(unknown[1]) --yes", as: sam)
             check(try await questions(), is: [[fixed]])
             check(try await node.ctl("assistant report")[0]["handed_over"], is: 2)
-            try await node.ctl("article add ip --title 'A fixed IP address' --text 'Order one on your page.' --question", fixed)
+            try await node.ctl(
+                "article add ip --title 'A fixed IP address' --text 'Order one on your page.' --question",
+                fixed
+            )
             try await until("the article answers the question") { try await questions().isEmpty }
         }
     }

@@ -25,17 +25,28 @@ import Testing
             try await mia.press("Send a test")
             mia.see("The test arrived", in: "main [role=status]")
             receiver.answer { $0["type"] == "case.created" ? 500 : 200 }
-            let id = try await node.ctl("case create Dark --requester-address ann+1@kund.example", as: crm)[0]["id"].text
-            try await node.ctl("case note \(id) --text 'It waits behind the failing event.'", as: crm)
+            let id = try await node.ctl(
+                "case create Dark --requester-address ann+1@kund.example",
+                as: crm
+            )[0]["id"].text
+            try await node.ctl(
+                "case note \(id) --text 'It waits behind the failing event.'",
+                as: crm
+            )
 
             try await mia.click("CRM link")
             try await mia.submit(["crm-link": "https://crm.example.com/find?q={email}"])
             for path in ["/desk/mine/\(id)", "/customers/\(id)"] {
                 try await mia.visit(path)
-                check(try mia.named("Open in CRM", "a")["href"], is: "https://crm.example.com/find?q=ann%2B1%40kund.example")
+                check(
+                    try mia.named("Open in CRM", "a")["href"],
+                    is: "https://crm.example.com/find?q=ann%2B1%40kund.example"
+                )
             }
 
-            try await until("the alert's metric") { try await node.metrics().contains("casecluster_webhooks_failing 1") }
+            try await until("the alert's metric") {
+                try await node.metrics().contains("casecluster_webhooks_failing 1")
+            }
             try await mia.wait(for: "The webhook Shop CRM is failing", in: "#problems")
             try await mia.click("Fix this")
             mia.see("HTTP 500", in: "[aria-label='Failing events']")

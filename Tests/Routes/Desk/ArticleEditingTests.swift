@@ -11,13 +11,26 @@ import Testing
             let (name, path) = ("the-lamp-is-red", "/articles/the-lamp-is-red")
             func stored() async throws -> Article { try await node.admin.knowledge.get(name) }
             try await eva.visit("/articles")
-            let id = try await node.ctl("case create --title Red --requester-name Kim --requester-address kim@kund.example --as-owner", "Why is\nit red? Kim", as: office.eva)[0]["id"].text
+            let id = try await node.ctl(
+                "case create --title Red --requester-name Kim --requester-address kim@kund.example --as-owner",
+                "Why is\nit red? Kim",
+                as: office.eva
+            )[0]["id"].text
             try await node.ctl("case comment \(id) 'Change the **fuse**.'", as: office.eva)
-            let reply = try await node.ctl("case history \(id)", as: office.eva).having("kind", "comment")[0]
+            let reply = try await node.ctl("case history \(id)", as: office.eva).having(
+                "kind",
+                "comment"
+            )[0]
             try await eva.visit("/new-article?case=\(id)&entry=\(reply["number"])")
             eva.see("fuse", in: ".preview strong")
             check(try eva.field("questions").value, is: "Why is it red? Kim")
-            try await eva.press("Save", ["questions": "Why is it red?\nRed light", "text": "Change the **fuse**.\n\n## Still red\n\n- Call <b>us</b>."])
+            try await eva.press(
+                "Save",
+                [
+                    "questions": "Why is it red?\nRed light",
+                    "text": "Change the **fuse**.\n\n## Still red\n\n- Call <b>us</b>.",
+                ]
+            )
             eva.see("This field is required.", in: "#field-title-error")
             eva.see("Call", in: ".preview li")
             try await eva.press("Save", ["title": "The lamp is red"])
@@ -27,12 +40,18 @@ import Testing
             // A switch approves only the text that the supervisor saw.
             try await sam.visit(path)
             try await eva.visit("\(path)/edit")
-            try await node.ctl("article change \(name) --text 'Change the bulb.' --question 'It glows'", as: office.eva)
+            try await node.ctl(
+                "article change \(name) --text 'Change the bulb.' --question 'It glows'",
+                as: office.eva
+            )
             try await sam.press("Public")
             sam.see("Somebody else changed this", in: "main")
             check(try await !stored().isPublic)
 
-            try await eva.press("Save", ["text": "Change the fuse.", "questions": "Why is it red?"])
+            try await eva.press(
+                "Save",
+                ["text": "Change the fuse.", "questions": "Why is it red?"]
+            )
             eva.see("Save again to replace their text", in: "#notice")
             check(try await stored().text, is: "Change the bulb.")
             try await eva.press("Save")
@@ -74,42 +93,78 @@ import Testing
     @Test func filesAreImportedTwiceAndExported() async throws {
         try await withNode { node in
             func imported(_ words: String, _ input: String = "") async throws -> [String: JSON] {
-                try await node.ctl("article import \(words)", input: input)[0].members.filter { $1 != 0 }
+                try await node.ctl("article import \(words)", input: input)[0].members.filter {
+                    $1 != 0
+                }
             }
-            func shown(_ words: String) async throws -> JSON { try await node.ctl("article show \(words)")[0] }
+            func shown(_ words: String) async throws -> JSON {
+                try await node.ctl("article show \(words)")[0]
+            }
             func contents() async throws -> [String: [String: JSON]] {
                 var all: [String: [String: JSON]] = [:]
                 for name in try await node.ctl("article list").texts("name") {
-                    all[name] = try await shown(name).members.filter { !["version", "changed_at"].contains($0.key) }
+                    all[name] = try await shown(name).members.filter {
+                        !["version", "changed_at"].contains($0.key)
+                    }
                 }
                 return all
             }
 
-            let topics = "\u{FEFF}topic\ttext\r\nCard_lost?\t\"Lost\" it\r\n-\tHello\r\nfees\tWhy a fee?\r\nCard_lost?\tIt is gone\r\n"
+            let topics =
+                "\u{FEFF}topic\ttext\r\nCard_lost?\t\"Lost\" it\r\n-\tHello\r\nfees\tWhy a fee?\r\nCard_lost?\tIt is gone\r\n"
             check(try await imported("-", topics), is: ["added": 2])
             try await node.ctl("article change fees --question 'Too dear'", as: node.add("kim"))
             check(try await imported("-", topics), is: ["unchanged": 2])
-            check(try await imported("- --public", "topic\ttext\nfees\tNone.\n"), is: ["changed": 1])
-            check(try await shown("card_lost").pick("title", "text", "questions"), is: ["Card lost?", "", ["\"Lost\" it", "It is gone"]])
-            check(try await shown("fees").pick("public", "text", "questions"), is: [true, "None.", ["Why a fee?", "Too dear"]])
+            check(
+                try await imported("- --public", "topic\ttext\nfees\tNone.\n"),
+                is: ["changed": 1]
+            )
+            check(
+                try await shown("card_lost").pick("title", "text", "questions"),
+                is: ["Card lost?", "", ["\"Lost\" it", "It is gone"]]
+            )
+            check(
+                try await shown("fees").pick("public", "text", "questions"),
+                is: [true, "None.", ["Why a fee?", "Too dear"]]
+            )
             check(try await shown("fees --at-version 1")["questions"], is: ["Why a fee?"])
-            try await node.ctl("article import -", input: "topic\ttext\na\tb\nno tab\n", refuses: "standard input:3: needs a topic")
+            try await node.ctl(
+                "article import -",
+                input: "topic\ttext\na\tb\nno tab\n",
+                refuses: "standard input:3: needs a topic"
+            )
 
             try await node.ctl("article change card_lost --text 'Nobody has read this.'")
-            try await node.ctl("article import - --public", input: topics, refuses: "casectl article change card_lost --public")
+            try await node.ctl(
+                "article import - --public",
+                input: topics,
+                refuses: "casectl article change card_lost --public"
+            )
             check(try await shown("card_lost")["public"], is: false)
 
             let folder = node.directory
-            try FileManager.default.createDirectory(atPath: folder.path + "/help/billing", withIntermediateDirectories: true)
+            try FileManager.default.createDirectory(
+                atPath: folder.path + "/help/billing",
+                withIntermediateDirectories: true
+            )
             try folder.write("\n# Återköp\n\n# Så gör du\n", to: "help/billing/Återköp.md")
-            try folder.write("---\ntitle: 'It''s dark: why'\ntags:\n  - light\npublic: yes\nautomatic: true\nquestions:\n- Dark?\n---\nFuse.\n", to: "help/lamp.md")
+            try folder.write(
+                "---\ntitle: 'It''s dark: why'\ntags:\n  - light\npublic: yes\nautomatic: true\nquestions:\n- Dark?\n---\nFuse.\n",
+                to: "help/lamp.md"
+            )
             try folder.write(String(repeating: "x", count: 17_000), to: "help/long.md")
             let partly = try await node.runCtl("article import help")
             check(partly.status != 0)
             check(try partly.lines[0]["added"], is: 2)
             _ = try partly.errors.match(#"long\.md: long: .*more than 16384 bytes"#)
-            check(try await shown("billing-aterkop").pick("title", "text", "public"), is: ["Återköp", "# Så gör du", false])
-            check(try await shown("lamp").pick("title", "questions", "automatic"), is: ["It's dark: why", ["Dark?"], true])
+            check(
+                try await shown("billing-aterkop").pick("title", "text", "public"),
+                is: ["Återköp", "# Så gör du", false]
+            )
+            check(
+                try await shown("lamp").pick("title", "questions", "automatic"),
+                is: ["It's dark: why", ["Dark?"], true]
+            )
 
             let before = try await contents()
             try await node.ctl("article export out")

@@ -40,13 +40,19 @@ import Testing
             try await node.ctl("queue add billing --team support")
             let sam = try await node.signIn("sam")
             try await sam.visit("/settings/replies/new")
-            try await sam.submit(["name": "Refund", "text": "It is on its way, {first_name}.", "priority": "high", "queue": "billing", "status": "resolved", "add-tags": "refund, paid out"])
+            try await sam.submit([
+                "name": "Refund", "text": "It is on its way, {first_name}.", "priority": "high",
+                "queue": "billing", "status": "resolved", "add-tags": "refund, paid out",
+            ])
             sam.see("Choose a queue or a status", in: "#field-status-error")
             try await sam.submit(["queue": ""])
             sam.see("Add tag paid out, Add tag refund", in: "main")
             let id = try await office.open("Money back")
             try await node.ctl("case macro \(id) Refund", as: office.eva)
-            check(try await office.shown(id).pick("status", "tags", "priority"), is: ["resolved", ["paid out", "refund"], "high"])
+            check(
+                try await office.shown(id).pick("status", "tags", "priority"),
+                is: ["resolved", ["paid out", "refund"], "high"]
+            )
             check(try await office.said(id), is: ["It is on its way, Kim."])
             try await node.ctl("saved-reply set 'To billing' --queue billing --add-tag moved")
             try await node.ctl("queue remove billing", refuses: "macro To billing")
@@ -59,28 +65,45 @@ import Testing
             let (ask, move) = ("Which lamp?", "Billing will answer.")
             try await node.ctl("queue set default --no-comment-pends")
             try await node.ctl("queue add billing --team default")
-            try await node.ctl("saved-reply set Ask '\(ask)' --status pending --add-tag asked --remove-tag old --priority normal")
+            try await node.ctl(
+                "saved-reply set Ask '\(ask)' --status pending --add-tag asked --remove-tag old --priority normal"
+            )
             try await node.ctl("saved-reply set Done Fixed. --status resolved")
             try await node.ctl("saved-reply set Move '\(move)' --queue billing --priority high")
             try await node.ctl("saved-reply set Wait --queue default")
-            let id = try await node.ctl("case create Dark --requester-name Ann", as: eva)[0]["id"].text
+            let id = try await node.ctl("case create Dark --requester-name Ann", as: eva)[0]["id"]
+                .text
             // A case that already waits in the queue needs no transfer.
             check(try await node.ctl("case macro \(id) Wait", as: eva)[0]["version"], is: 1)
-            let runs: [(name: String, status: JSON)] = [("Ask", "pending"), ("Ask", "pending"), ("Move", "new"), ("assign", "assigned"), ("Ask", "pending"), ("Done", "resolved"), ("Done", "resolved")]
+            let runs: [(name: String, status: JSON)] = [
+                ("Ask", "pending"), ("Ask", "pending"), ("Move", "new"), ("assign", "assigned"),
+                ("Ask", "pending"), ("Done", "resolved"), ("Done", "resolved"),
+            ]
             for (number, run) in runs.enumerated() {
-                let words = run.name == "assign" ? "reassign \(id) --to eva" : "macro \(id) \(run.name)"
+                let words =
+                    run.name == "assign" ? "reassign \(id) --to eva" : "macro \(id) \(run.name)"
                 let receipt = try await node.ctl("case \(words) --key run-\(number)", as: eva)[0]
                 check(receipt.pick("status", "key"), is: [run.status, "run-\(number)"])
             }
-            try await node.ctl("case macro \(id) Move --key late", as: eva, refuses: "queue billing was refused")
+            try await node.ctl(
+                "case macro \(id) Move --key late",
+                as: eva,
+                refuses: "queue billing was refused"
+            )
 
             // The case is in another status by now, which must not send a retry down another path.
             let history = try await node.ctl("case history \(id)", as: eva)
             for number in [0, 2, 4, 6] {
-                try await node.ctl("case macro \(id) \(runs[number].name) --key run-\(number)", as: eva)
+                try await node.ctl(
+                    "case macro \(id) \(runs[number].name) --key run-\(number)",
+                    as: eva
+                )
             }
             check(try await node.ctl("case history \(id)", as: eva), is: history)
-            check(history.having("kind", "comment").texts("text"), is: [ask, ask, move, ask, "Fixed.", "Fixed.", move])
+            check(
+                history.having("kind", "comment").texts("text"),
+                is: [ask, ask, move, ask, "Fixed.", "Fixed.", move]
+            )
         }
     }
 }

@@ -7,11 +7,14 @@ import Testing
 
 @Suite(.short) struct CaseListTests {
     private static let views = [
-        "mine", "waiting", "all", "due", "help", "bin", "solved", "owner.eva", "queue.phones", "all;sort=newest", "all;tag=vip;sort=oldest",
-        "all;priority=urgent;sort=updated", "all;channel=email", "queue.support;status=pending", "all;queue=support;assignee=eva",
+        "mine", "waiting", "all", "due", "help", "bin", "solved", "owner.eva", "queue.phones",
+        "all;sort=newest", "all;tag=vip;sort=oldest",
+        "all;priority=urgent;sort=updated", "all;channel=email", "queue.support;status=pending",
+        "all;queue=support;assignee=eva",
     ]
     private static let changes = [
-        "take", "take", "comment --text Which?", "comment --text Soon. --keep-open", "park", "escalate",
+        "take", "take", "comment --text Which?", "comment --text Soon. --keep-open", "park",
+        "escalate",
         "update --add-tag vip", "update --priority urgent", "transfer-queue --to phones",
         "propose-solution --message Done.", "close --notes Gone.", "delete",
     ]
@@ -25,7 +28,9 @@ import Testing
             for view in views {
                 try await session.visit("/desk/\(view)")
                 ranks[view] = [:]
-                for row in session.all("#cases li[id]") { ranks[view]?[row["id"] ?? ""] = row["data-rank"] }
+                for row in session.all("#cases li[id]") {
+                    ranks[view]?[row["id"] ?? ""] = row["data-rank"]
+                }
                 if view == "all" { readCounts(in: session.html) }
             }
         }
@@ -33,9 +38,12 @@ import Testing
         func applying(_ events: String) -> Lists {
             var lists = self
             for event in events.matches(of: /event: case\ndata: (.*)\ndata: <li id="(case-\w+)"/) {
-                let pairs = event.1.split(separator: " ").map { $0.split(separator: ":").map(String.init) }
+                let pairs = event.1.split(separator: " ").map {
+                    $0.split(separator: ":").map(String.init)
+                }
                 for view in views {
-                    lists.ranks[view]?[String(event.2)] = pairs.first { $0.first == view }?.dropFirst().first
+                    lists.ranks[view]?[String(event.2)] =
+                        pairs.first { $0.first == view }?.dropFirst().first
                 }
             }
             lists.readCounts(in: events)
@@ -43,7 +51,9 @@ import Testing
         }
 
         private mutating func readCounts(in text: String) {
-            for count in text.matches(of: /id="count-([^"]+)">(\d+)/) { counts[String(count.1)] = String(count.2) }
+            for count in text.matches(of: /id="count-([^"]+)">(\d+)/) {
+                counts[String(count.1)] = String(count.2)
+            }
         }
     }
 
@@ -51,20 +61,28 @@ import Testing
     func theStreamPlacesEachCaseAsTheClusterListsIt(seed: UInt64) async throws {
         try await withOffice { office, node in
             var chance = SeededGenerator(seed: seed)
-            try await node.ctl("queue add phones --team support --service-level 'first-answer 1h' --alert --supervisor sam")
+            try await node.ctl(
+                "queue add phones --team support --service-level 'first-answer 1h' --alert --supervisor sam"
+            )
             let sam = try await node.signIn("sam")
             let (stream, before) = try await (sam.follow(Self.views), Lists(readBy: sam))
             var cases = office.cases
             for number in 0..<8 {
                 let priority = ["low", "normal", "high", "urgent"][number % 4]
                 let queue = number % 3 == 1 ? "phones" : "support"
-                cases += try await node.ctl("case create Hum --requester-address kim@kund.example --queue \(queue) --priority \(priority)", as: office.sam).texts("id")
+                cases += try await node.ctl(
+                    "case create Hum --requester-address kim@kund.example --queue \(queue) --priority \(priority)",
+                    as: office.sam
+                ).texts("id")
             }
             for _ in 0..<50 {
                 let change = try require(Self.changes.randomElement(using: &chance))
                 let id = try require(cases.randomElement(using: &chance))
                 // Some of the random changes are not allowed.
-                _ = try await node.runCtl("case \(change) \(id)", as: Bool.random(using: &chance) ? office.eva : office.sam)
+                _ = try await node.runCtl(
+                    "case \(change) \(id)",
+                    as: Bool.random(using: &chance) ? office.eva : office.sam
+                )
             }
             let last = try await office.mail("The last")
             try await until("the last case's event") { stream.text.contains("case-\(last)") }
@@ -77,10 +95,18 @@ import Testing
             }
             check(live.ranks.values.count { !$0.isEmpty } >= 10, "too many views are empty")
             // Pages sort their rows by the desk's ranks, and the cluster cuts them by its own order.
-            for (view, order) in [("all", "work"), ("all;sort=newest", "newest"), ("all;sort=updated", "updated"), ("due", "due")] {
-                let ids = try await node.ctl("case list --order \(order)", as: office.sam).texts("id")
+            for (view, order) in [
+                ("all", "work"), ("all;sort=newest", "newest"), ("all;sort=updated", "updated"),
+                ("due", "due"),
+            ] {
+                let ids = try await node.ctl("case list --order \(order)", as: office.sam).texts(
+                    "id"
+                )
                 try await sam.visit("/desk/\(view)")
-                check(sam.all("#cases li[id]").compactMap { $0["id"] }, is: ids.map { "case-\($0)" })
+                check(
+                    sam.all("#cases li[id]").compactMap { $0["id"] },
+                    is: ids.map { "case-\($0)" }
+                )
             }
         }
     }
@@ -88,7 +114,9 @@ import Testing
     @Test func anOpenCaseKeepsItsListsOrderAndFilter() async throws {
         try await withOffice { office, node in
             var ids: [String] = []
-            for title in ["Plain", "Answered", "Asked", "Burning"] { ids.append(try await office.open(title)) }
+            for title in ["Plain", "Answered", "Asked", "Burning"] {
+                ids.append(try await office.open(title))
+            }
             try await node.ctl("case comment \(ids[1]) --text Soon. --keep-open", as: office.eva)
             try await node.ctl("case comment \(ids[2]) --text Which?", as: office.eva)
             try await node.ctl("case update \(ids[3]) --priority urgent", as: office.eva)

@@ -18,12 +18,21 @@ import Testing
             eva.see(["hall"], in: "#customer .tag")
             try await eva.press("Remove the tag hall")
             eva.see(0, of: "#customer .tag")
-            try await eva.submit(["name": "Anna Berg", "address": "anna.kund.example"], in: "#edit-customer")
-            eva.see("Enter a valid email address", in: ".value[open] .field:has([name=address]) [role=alert]")
+            try await eva.submit(
+                ["name": "Anna Berg", "address": "anna.kund.example"],
+                in: "#edit-customer"
+            )
+            eva.see(
+                "Enter a valid email address",
+                in: ".value[open] .field:has([name=address]) [role=alert]"
+            )
             try await eva.submit(["address": "anna@kund.example"], in: "#edit-customer")
             eva.see("Anna Berg", in: "#customer")
             eva.see("anna@kund.example", in: "#customer")
-            check(try await office.shown(id).pick("title", "priority"), is: ["No light in the hall", "high"])
+            check(
+                try await office.shown(id).pick("title", "priority"),
+                is: ["No light in the hall", "high"]
+            )
         }
     }
 
@@ -44,12 +53,21 @@ import Testing
             check(fields.texts("choices"), is: [#"["Sent","Returned, unopened"]"#, "[]", "[]"])
 
             try await sam.visit("/new")
-            try await sam.press("Create case", ["name": "Kim Ek", "title": "A sofa", "text": "She called.", "field.refund": "much", "field.due": "2030-01-31"])
+            try await sam.press(
+                "Create case",
+                [
+                    "name": "Kim Ek", "title": "A sofa", "text": "She called.",
+                    "field.refund": "much", "field.due": "2030-01-31",
+                ]
+            )
             sam.see("Enter a number", in: "[id='field-field.refund-error']")
             try await sam.press("Create case", ["field.refund": "1 250,50"])
             sam.see("1250.50", in: "#about")
             let id = sam.caseID
-            try await sam.submit(["value": "Returned, unopened"], in: "[title='Change “Status”'] + form")
+            try await sam.submit(
+                ["value": "Returned, unopened"],
+                in: "[title='Change “Status”'] + form"
+            )
             sam.see("Status changed to Returned, unopened by Sam Holm", in: "#log")
             try await sam.submit(["value": ""], in: "#edit-field-due")
             sam.see("Delivery date removed by Sam Holm", in: "#log")
@@ -57,14 +75,25 @@ import Testing
             sam.see("Enter a number", in: "#edit-field-refund")
             check(try sam.field("value", in: "#edit-field-refund").value, is: "1,250")
 
-            try await node.ctl("case update \(id) --field due=tomorrow", as: office.sam, refuses: "due takes a day")
+            try await node.ctl(
+                "case update \(id) --field due=tomorrow",
+                as: office.sam,
+                refuses: "due takes a day"
+            )
             try await until("the case is found by its fields") {
-                try await node.ctl("search", #"refund:1250.50 status-2:"returned, unopened""#, as: office.sam).text.contains(id)
+                try await node.ctl(
+                    "search",
+                    #"refund:1250.50 status-2:"returned, unopened""#,
+                    as: office.sam
+                ).text.contains(id)
             }
             check(try await node.ctl("search status-2:sent", as: office.sam).text, lacks: id)
             try await node.ctl("field remove refund")
             try await node.ctl("case update \(id) --field 'crm=any text'", as: office.sam)
-            check(try await office.shown(id)["fields"], is: ["crm": "any text", "refund": "1250.50", "status-2": "Returned, unopened"])
+            check(
+                try await office.shown(id)["fields"],
+                is: ["crm": "any text", "refund": "1250.50", "status-2": "Returned, unopened"]
+            )
             try await sam.visit("/settings/audit")
             sam.see("removed the custom field Refund (€)", in: "main")
             try await sam.press("Restore")
@@ -78,8 +107,14 @@ import Testing
             let (chat, call) = try await chatAndCall(office)
             let (eva, lines) = (try await node.signIn("eva"), "#log .entry:not(.event)")
             try await eva.visit("/desk/mine/\(chat)")
-            eva.see(["Assistant", "Priya Nair", "Assistant", "Erik", "Priya Nair", "Erik"], in: "\(lines) b")
-            check(eva.all(lines).map { $0.closest(".us") != nil }, is: [true, false, true, true, false, true])
+            eva.see(
+                ["Assistant", "Priya Nair", "Assistant", "Erik", "Priya Nair", "Erik"],
+                in: "\(lines) b"
+            )
+            check(
+                eva.all(lines).map { $0.closest(".us") != nil },
+                is: [true, false, true, true, false, true]
+            )
             eva.see(1, of: "#case-\(chat) [aria-label=Chat]")
             eva.see(1, of: "#moves [aria-label*=Chat]")
             try await eva.visit("/desk/mine/\(call)")
@@ -93,17 +128,24 @@ import Testing
     @Test func pagesShowNoInternalNotation() async throws {
         try await withOffice { office, node in
             // Address schemes, field names, changes such as `a → b`, and the API's names of roles.
-            let notation = /(?:channel|mailto|tel|visitor|unverified):|\((?:visitor|agent|bot)\)|→|ai-agent|principal|[a-z]_[a-z]/
+            let notation =
+                /(?:channel|mailto|tel|visitor|unverified):|\((?:visitor|agent|bot)\)|→|ai-agent|principal|[a-z]_[a-z]/
             let ((chat, call), email) = try await (chatAndCall(office), office.open("Dark"))
             try await node.ctl("reply set Thanks --text 'Thank you, {customer}!'")
-            let (eva, sam, admin) = try await (node.signIn("eva"), node.signIn("sam"), node.signIn("admin"))
-            var visits = [(eva, "/new"), (sam, "/desk/waiting"), (sam, "/board"), (admin, "/settings/people")]
+            let (eva, sam, admin) = try await (
+                node.signIn("eva"), node.signIn("sam"), node.signIn("admin")
+            )
+            var visits = [
+                (eva, "/new"), (sam, "/desk/waiting"), (sam, "/board"), (admin, "/settings/people"),
+            ]
             visits += [email, chat, call].map { (eva, "/desk/mine/\($0)") }
             for (language, people) in [("en", "People"), ("sv", "Personer")] {
                 for (session, path) in visits {
                     session.language = language
                     try await session.visit(path)
-                    let found = session.all("body *").map(\.ownText).filter { $0.contains(notation) }
+                    let found = session.all("body *").map(\.ownText).filter {
+                        $0.contains(notation)
+                    }
                     check(found.isEmpty, "\(path), \(language): \(found)")
                 }
                 admin.see(people, in: "main")
@@ -120,7 +162,10 @@ import Testing
             let (rita, id) = try await (node.signIn("rita"), office.open("Dark"))
             for path in ["/desk/waiting/\(id)", "/board"] {
                 try await rita.visit(path)
-                rita.see(0, of: "form[method=post]:not([action='/signout'], #do-review), a[href^='/new']")
+                rita.see(
+                    0,
+                    of: "form[method=post]:not([action='/signout'], #do-review), a[href^='/new']"
+                )
             }
         }
     }
@@ -130,7 +175,10 @@ import Testing
         try await withNode { node in
             try await node.add("sam", .supervisor)
             let text = String(repeating: "a א ", count: 20_000)
-            let made = try await node.receive(email: "From: ann@example.net\nContent-Type: text/html; charset=utf-8\n\n<b>\(text)\n")
+            let made = try await node.receive(
+                email:
+                    "From: ann@example.net\nContent-Type: text/html; charset=utf-8\n\n<b>\(text)\n"
+            )
             let sam = try await node.signIn("sam")
             try await sam.visit("/desk/mine/\(require(made.caseID))")
             sam.see(13, of: "p.text .block")
@@ -144,7 +192,10 @@ import Testing
             let sam = try await node.signIn("sam")
             for part in ["\u{301}\u{316}", "\u{1F1F8}"] {
                 let text = "a" + String(repeating: part, count: 200_000)
-                check(try await sam.request(.post, "/here", body: Array("text=\(text)".utf8)), is: 204)
+                check(
+                    try await sam.request(.post, "/here", body: Array("text=\(text)".utf8)),
+                    is: 204
+                )
                 check(try await sam.request(.post, "/here", body: Array("\(text)=1".utf8)), is: 400)
             }
             let many = (0..<3_000).flatMap { "f\($0)=1&".utf8 }
@@ -157,10 +208,14 @@ import Testing
         let (node, exchange) = (office.node, try await office.node.add("exchange", .intake))
         func take(_ kind: String, _ file: String) async throws -> String {
             let path = Checkout.path("Deploy/Samples/\(file).json")
-            let id = try await node.ctl("intake \(kind) --queue support", path, as: exchange)[0]["id"].text
+            let id = try await node.ctl("intake \(kind) --queue support", path, as: exchange)[0][
+                "id"
+            ].text
             try await node.ctl("case take \(id)", as: office.eva)
             return id
         }
-        return try await (take("chat", "11-chat-move-house"), take("call", "13-call-technician-appointment"))
+        return try await (
+            take("chat", "11-chat-move-house"), take("call", "13-call-technician-appointment")
+        )
     }
 }

@@ -11,8 +11,12 @@ import Testing
             let kim = Session(node)
             var link = ""
             for (answer, status) in [("fails", "open"), ("works", "closed")] {
-                try await node.ctl("case propose-solution \(id) --note bulb --message 'See if it \(answer).'", as: office.eva)
-                link = try await outbox.email { $0.text.contains("See if it \(answer).") }.text.match(#"http\S+/case/\#(answer)#\S+"#)
+                try await node.ctl(
+                    "case propose-solution \(id) --note bulb --message 'See if it \(answer).'",
+                    as: office.eva
+                )
+                link = try await outbox.email { $0.text.contains("See if it \(answer).") }.text
+                    .match(#"http\S+/case/\#(answer)#\S+"#)
                 try await kim.open(link: link)
                 check(try await office.shown(id)["status"], is: "resolved")
                 try await kim.submit(["text": "Thank you: it \(answer)"], in: "#case-link")
@@ -38,8 +42,15 @@ import Testing
             try await eva.press("Mark as read")
             eva.see(0, of: "#case-\(id)")
 
-            let live = try await node.ctl("case create --message 'We called.' --send --requester-address kim@kund.example", as: office.sam)[0]["id"].text
-            try await kim.open(link: outbox.email { $0.text.contains("We called.") }.text.match(#"http\S+/case#\S+"#))
+            let live = try await node.ctl(
+                "case create --message 'We called.' --send --requester-address kim@kund.example",
+                as: office.sam
+            )[0]["id"].text
+            try await kim.open(
+                link: outbox.email { $0.text.contains("We called.") }.text.match(
+                    #"http\S+/case#\S+"#
+                )
+            )
             try await kim.press("View your case")
             try await kim.press("Yes, close it")
             check(try await office.shown(live)["status"], is: "closed")
@@ -51,7 +62,9 @@ import Testing
             try await node.set("centre-name", to: "Tallvik Fibre")
             try await node.add("kim", .requester)
             let kim = try await node.signIn("kim")
-            func error(of name: String) throws -> String { try kim.find("[name=\(name)][aria-invalid]").accessibleDescription }
+            func error(of name: String) throws -> String {
+                try kim.find("[name=\(name)][aria-invalid]").accessibleDescription
+            }
             try await kim.press("Send", ["How can we help?": "Nothing loads."])
             check(try error(of: "title"), is: "This field is required.")
             check(try kim.field("How can we help?").value, is: "Nothing loads.")
@@ -62,7 +75,11 @@ import Testing
             try await kim.press("Send")
             check(try error(of: "text"), is: "This field is required.")
 
-            try await node.ctl("case comment \(id) --text", "Please check:\n- the **cable**\n- https://tallvik.example/status", as: office.sam)
+            try await node.ctl(
+                "case comment \(id) --text",
+                "Please check:\n- the **cable**\n- https://tallvik.example/status",
+                as: office.sam
+            )
             try await kim.visit("/my/\(id)")
             kim.see("Waiting for your reply", in: "#moves")
             kim.see(["cable"], in: "#log li li b")
@@ -73,7 +90,10 @@ import Testing
             try await kim.click("Broadband down")
             kim.see("In progress", in: "#moves")
 
-            try await node.ctl("case resolve \(id) --message 'We have changed a part.'", as: office.sam)
+            try await node.ctl(
+                "case resolve \(id) --message 'We have changed a part.'",
+                as: office.sam
+            )
             try await kim.reload()
             kim.see("Did this solve your problem?", in: "#answer")
             try await kim.press("Yes, this solved it")
@@ -91,7 +111,11 @@ import Testing
             try await node.set("centre-name", to: "Tallvik Fibre")
             try await node.set("signature", to: "Kind regards,\n{agent}\n{company}")
             let (outbox, id) = try await (office.openOutbox(), office.open("Dark hall"))
-            try await node.ctl("case resolve \(id) --message", "Change **the fuse**:\n1. Switch off\n2. <script>", as: office.eva)
+            try await node.ctl(
+                "case resolve \(id) --message",
+                "Change **the fuse**:\n1. Switch off\n2. <script>",
+                as: office.eva
+            )
             let email = try await outbox.email { $0.text.contains("the fuse") }
             check(email["From"], is: "Eva at Tallvik Fibre <support@example.com>")
             // The text is not in Base64.

@@ -1,11 +1,7 @@
 import CaseClient
 import HTTPTypes
-import HTTPTypes
-import Hummingbird
 import Hummingbird
 import NIOCore
-import NIOCore
-import TestSupport
 import TestSupport
 import TestTraits
 import Testing

@@ -9,14 +9,26 @@ import Testing
         try await withNode { node in
             let (eva, secret) = (Session(node), try require(node.node.setupSecret))
             try await eva.open(link: "/setup#\(secret)0")
-            try await eva.press("Create account", ["Your name": "Eva Lind", "Email address": "eva@example.com", "Company name": "Tallvik Fibre"])
+            try await eva.press(
+                "Create account",
+                [
+                    "Your name": "Eva Lind", "Email address": "eva@example.com",
+                    "Company name": "Tallvik Fibre",
+                ]
+            )
             check(try eva.field("Setup code").accessibleDescription, has: "not the code")
             try await eva.press("Create account", ["Setup code": secret, "Email address": "eva"])
-            check(try eva.field("Email address").accessibleDescription, has: "Enter an email address")
+            check(
+                try eva.field("Email address").accessibleDescription,
+                has: "Enter an email address"
+            )
             try await eva.press("Create account", ["Email address": "eva@example.com"])
             check(eva.path, is: "/desk/mine")
             let made = try await node.ctl("agent list").having("name", "eva")[0]
-            check(made.pick("role", "admin", "teams", "display_name"), is: ["supervisor", true, ["default"], "Eva Lind"])
+            check(
+                made.pick("role", "admin", "teams", "display_name"),
+                is: ["supervisor", true, ["default"], "Eva Lind"]
+            )
             try await eva.request(.get, "/setup")
             eva.see(["This desk is already set up"], in: "h1")
             try await eva.visit("/signin")
@@ -26,13 +38,18 @@ import Testing
 
     @Test func anInvitationWorksOnceInAnyBrowser() async throws {
         try await withNode { node in
-            let mia = try await node.add("mia", .supervisor) { ($0.admin, $0.displayName) = (true, "Mia Ek") }
+            let mia = try await node.add("mia", .supervisor) {
+                ($0.admin, $0.displayName) = (true, "Mia Ek")
+            }
             try await node.ctl("agent add nils --email nils@example.com", as: mia)
             let unsent = try await node.ctl("agent invite nils", as: mia)[0]
             check(unsent.pick("emailed", "obstacle"), is: [false, "no-mailbox"])
             check(unsent["secret"].text.hasPrefix("cc"))
             let outbox = try await furnish(node)
-            try await node.ctl("agent set nils --email help+nils@example.com", refuses: "used by queue default")
+            try await node.ctl(
+                "agent set nils --email help+nils@example.com",
+                refuses: "used by queue default"
+            )
             let sent = try await node.ctl("agent invite nils --email-language sv", as: mia)[0]
             check(sent.pick("emailed", "secret"), is: [true, .null])
             let email = try await outbox.email { $0.recipient == "nils@example.com" }
@@ -48,7 +65,9 @@ import Testing
     @Test func aRequestedLinkWorksOnceInTheBrowserThatAskedForIt() async throws {
         try await withNode { node in
             let outbox = try await furnish(node)
-            for (path, address, home) in [("/signin", "eva@example.com", "/desk/mine"), ("/my", "ann@kund.example", "/my")] {
+            for (path, address, home) in [
+                ("/signin", "eva@example.com", "/desk/mine"), ("/my", "ann@kund.example", "/my"),
+            ] {
                 let (own, copy) = (try await ask(node, path, for: address), Session(node))
                 copy.cookies = own.cookies
                 let link = try await link(to: address, outbox)
@@ -82,20 +101,34 @@ import Testing
             try await ann.open(link: link(to: "ann@kund.example", outbox))
             ann.see("Lamp", in: "main")
             ann.see(no: "Router", in: "main")
-            let id = try await node.ctl("case create --title Invoice --message Why? --requester-address bo@kund.example", as: node.client(require(ann.cookies["session"])))[0]["id"].text
-            check(try await node.ctl("case show \(id)", as: sam)[0]["requester"]["address"], is: "ann@kund.example")
+            let id = try await node.ctl(
+                "case create --title Invoice --message Why? --requester-address bo@kund.example",
+                as: node.client(require(ann.cookies["session"]))
+            )[0]["id"].text
+            check(
+                try await node.ctl("case show \(id)", as: sam)[0]["requester"]["address"],
+                is: "ann@kund.example"
+            )
             try await ann.reload()
             ann.see("Invoice", in: "main")
             try await node.ctl("case update \(id) --requester-name 'Ann Ek'", as: sam)
             try await ann.click("New case")
-            try await ann.press("Send", ["Subject": "Moving", "How can we help?": "We move in May."])
+            try await ann.press(
+                "Send",
+                ["Subject": "Moving", "How can we help?": "We move in May."]
+            )
             ann.see(["Moving"], in: "h1")
-            check(try await node.ctl("case show", ann.caseID, as: sam)[0]["requester"]["name"], is: "Ann Ek")
+            check(
+                try await node.ctl("case show", ann.caseID, as: sam)[0]["requester"]["name"],
+                is: "Ann Ek"
+            )
             check(try await node.ctl("requester list"), is: [])
 
             // The case gets another customer while Ann has its link open.
             try await node.ctl("case comment \(id) --text 'It is paid.'", as: sam)
-            let (former, email) = (Session(node), try await outbox.email { $0.text.contains("It is paid.") })
+            let (former, email) = (
+                Session(node), try await outbox.email { $0.text.contains("It is paid.") }
+            )
             try await former.open(link: email.text.match(#"http\S+/case#\S+"#))
             former.see("Tallvik Fibre")
             try await node.ctl("case update \(id) --requester-address bo@kund.example", as: sam)
@@ -108,7 +141,8 @@ import Testing
     @Test func linksExpireAndNobodyIsLockedOutOnDay31() async throws {
         try await withNode { node in
             func invite(_ name: String) async throws -> String {
-                try await "/signin#" + node.ctl("agent invite \(name) --without-email")[0]["secret"].text
+                try await "/signin#"
+                    + node.ctl("agent invite \(name) --without-email")[0]["secret"].text
             }
             let outbox = try await furnish(node)
             for name in ["sam", "tom"] { try await node.add(name) }
@@ -134,7 +168,9 @@ import Testing
             node.advance(by: .days(11))
             check(try await [home(of: eva), home(of: sam)], is: ["/signin", "/desk/mine"])
             try await eva.press("Email me a sign-in link", ["email": "eva@example.com"])
-            let new = try await outbox.email { $0.recipient == "eva@example.com" && !$0.text.contains(evas) }
+            let new = try await outbox.email {
+                $0.recipient == "eva@example.com" && !$0.text.contains(evas)
+            }
             try await eva.open(link: new.text.match(Self.link))
             check(eva.path, is: "/desk/mine")
         }
@@ -174,7 +210,8 @@ import Testing
     }
 
     /// Asks for a link in a new session.
-    private func ask(_ node: TestNode, _ path: String, for address: String) async throws -> Session {
+    private func ask(_ node: TestNode, _ path: String, for address: String) async throws -> Session
+    {
         let session = Session(node)
         try await session.visit(path)
         session.see(["Tallvik Fibre"], in: "header")
@@ -192,7 +229,11 @@ import Testing
         return session.path
     }
 
-    private func checkRefused(_ link: String, in session: Session, at: SourceLocation = #_sourceLocation) async throws {
+    private func checkRefused(
+        _ link: String,
+        in session: Session,
+        at: SourceLocation = #_sourceLocation
+    ) async throws {
         try await session.open(link: link, at: at)
         session.see("was already used", in: "[role=alert]", at: at)
         check(session.cookies["session"], is: nil, at: at)

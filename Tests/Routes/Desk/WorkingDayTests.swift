@@ -8,20 +8,27 @@ import Testing
     @Test func anOverdueCaseAlertsASupervisorAndStaysWithItsOwner() async throws {
         try await withOffice { office, node in
             try await node.ctl("agent add bea --role supervisor")
-            try await node.ctl("queue set support --service-level 'first-answer 10m' --call-for-help --helper bea")
+            try await node.ctl(
+                "queue set support --service-level 'first-answer 10m' --call-for-help --helper bea"
+            )
             let (eva, bea) = try await (node.signIn("eva"), node.signIn("bea"))
             let id = try await office.open("Late already", in: eva)
             eva.see(no: "Supervisor alert", in: "#moves")
             let stream = try await bea.follow(["mine"])
             node.advance(by: .minutes(11))
             try await eva.wait(for: "Supervisor alert: reply overdue", in: "#moves")
-            try await until("Bea's open page counts the alert") { stream.text.contains(/id="count-help">[1-9]/) }
+            try await until("Bea's open page counts the alert") {
+                stream.text.contains(/id="count-help">[1-9]/)
+            }
             try await bea.click("Supervisor alerts", in: "#views")
             try await bea.click("Late already", in: "#cases")
             bea.see("Supervisor alert: reply overdue", in: "#moves")
             try await bea.press("Dismiss alert")
             bea.see(no: "Late already", in: "#cases")
-            check(try await office.shown(id).pick("status", "owner", "help_calls"), is: ["open", "eva", []])
+            check(
+                try await office.shown(id).pick("status", "owner", "help_calls"),
+                is: ["open", "eva", []]
+            )
         }
     }
 
@@ -32,7 +39,11 @@ import Testing
             let liv = try await node.add("liv") { $0.teams = ["elsewhere"] }
             let eva = try await node.signIn("eva")
             let id = try await office.open("Wrong click", in: eva)
-            try await eva.press("Transfer", ["queue": "elsewhere", "reason": "An invoice"], in: "#customer")
+            try await eva.press(
+                "Transfer",
+                ["queue": "elsewhere", "reason": "An invoice"],
+                in: "#customer"
+            )
             eva.see("New", in: "#moves .facts")
             eva.see("Transferred to elsewhere by Eva Lind An invoice", in: "#log")
             try await eva.press("Take back", in: "#strip")
@@ -41,9 +52,18 @@ import Testing
 
             // A call that is meant for another team becomes a case in that team's queue.
             try await eva.visit("/new")
-            try await eva.press("Create case", ["phone": "+46701234567", "title": "Wrong team", "text": "An invoice, too.", "queue": "elsewhere"])
+            try await eva.press(
+                "Create case",
+                [
+                    "phone": "+46701234567", "title": "Wrong team", "text": "An invoice, too.",
+                    "queue": "elsewhere",
+                ]
+            )
             check(eva.path, is: "/desk/mine")
-            check(try await node.ctl("case list --queue elsewhere", as: liv).texts("title"), is: ["Wrong team"])
+            check(
+                try await node.ctl("case list --queue elsewhere", as: liv).texts("title"),
+                is: ["Wrong team"]
+            )
         }
     }
 
@@ -101,7 +121,9 @@ import Testing
             let agents = try await [admin.invited("Eva"), admin.invited("Nils")]
             let sam = try await admin.invited("Sam", as: "supervisor")
             let door = try await node.add("exchange", .intake)
-            for number in 0..<count { _ = try await door.intake.submit(contact(number, node.now), queue: "default") }
+            for number in 0..<count {
+                _ = try await door.intake.submit(contact(number, node.now), queue: "default")
+            }
             for agent in agents { try await agent.press("Available", in: "#availability") }
             var answeredEmail: (number: Int, agent: Session)?
             for turn in 0..<count {
@@ -112,7 +134,10 @@ import Testing
                     return nil
                 }
                 if turn % 10 == 4 {
-                    try await agent.submit(["reason": "She asks for whoever leads us"], in: "[data-key=E] + #do-escalate")
+                    try await agent.submit(
+                        ["reason": "She asks for whoever leads us"],
+                        in: "[data-key=E] + #do-escalate"
+                    )
                     agent.see("escalated", in: "#strip")
                     check(try await takeNext(sam, from: "waiting", rows: "[id]"))
                     try await resolve(sam)
@@ -123,21 +148,30 @@ import Testing
                 try await resolve(agent)
             }
             let (number, agent) = try require(answeredEmail)
-            try await node.receive(email: """
-                From: customer\(number)@kund.example\nTo: support@example.com\nSubject: Re: Lamp
-                In-Reply-To: <day-\(number)@kund.example>\n\nNo, it still blinks.
-                """)
+            try await node.receive(
+                email: """
+                    From: customer\(number)@kund.example\nTo: support@example.com\nSubject: Re: Lamp
+                    In-Reply-To: <day-\(number)@kund.example>\n\nNo, it still blinks.
+                    """
+            )
             check(try await takeNext(agent, from: "mine"))
             try await resolve(agent)
             try await sam.visit("/board")
             try await sam.wait(for: "No unassigned cases.", in: "#board")
-            let resolved = try await node.ctl("case list --status resolved --limit 100", as: node.client(for: "sam"))
+            let resolved = try await node.ctl(
+                "case list --status resolved --limit 100",
+                as: node.client(for: "sam")
+            )
             check(resolved.items.count, is: count)
         }
     }
 
     /// Opens and accepts the first case that needs an answer. Returns false if there is none.
-    private func takeNext(_ desk: Session, from view: String, rows: String = "[data-stage=to-answer], [data-stage=offered]") async throws -> Bool {
+    private func takeNext(
+        _ desk: Session,
+        from view: String,
+        rows: String = "[data-stage=to-answer], [data-stage=offered]"
+    ) async throws -> Bool {
         try await desk.visit("/desk/\(view)")
         guard let row = desk.all("#cases li:is(\(rows)) a").first else { return false }
         try await desk.visit(row["href"] ?? "")

@@ -4,11 +4,19 @@ import Testing
 // Functions, because hundreds of `#expect` macros take minutes to compile.
 
 /// Records a failure at the test's line. The test goes on.
-func check(_ holds: Bool, _ message: @autoclosure () -> String = "does not hold", at: SourceLocation = #_sourceLocation) {
+func check(
+    _ holds: Bool,
+    _ message: @autoclosure () -> String = "does not hold",
+    at: SourceLocation = #_sourceLocation
+) {
     if !holds { Issue.record(Comment(rawValue: message()), sourceLocation: at) }
 }
 
-func check<Value: Equatable>(_ found: Value, is expected: Value, at: SourceLocation = #_sourceLocation) {
+func check<Value: Equatable>(
+    _ found: Value,
+    is expected: Value,
+    at: SourceLocation = #_sourceLocation
+) {
     check(found == expected, "found \(found), expected \(expected)", at: at)
 }
 
@@ -21,7 +29,11 @@ func check(_ text: String, lacks words: String, at: SourceLocation = #_sourceLoc
 }
 
 /// Ends the test at its line if a value is missing.
-func require<Value>(_ value: Value?, _ message: @autoclosure () -> String = "a value is missing", at: SourceLocation = #_sourceLocation) throws -> Value {
+func require<Value>(
+    _ value: Value?,
+    _ message: @autoclosure () -> String = "a value is missing",
+    at: SourceLocation = #_sourceLocation
+) throws -> Value {
     try #require(value, Comment(rawValue: message()), sourceLocation: at)
 }
 

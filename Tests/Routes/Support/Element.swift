@@ -45,9 +45,11 @@ final class Element {
     /// The text directly in this element, such as a label's words without its select's options.
     var ownText: String {
         guard let first = node?.pointee.children else { return "" }
-        return sequence(first: first) { $0.pointee.next }.filter { $0.pointee.type == XML_TEXT_NODE }
-            .flatMap { (Self.take(xmlNodeGetContent($0)) ?? "").split { $0.isWhitespace } }
-            .joined(separator: " ")
+        return sequence(first: first) { $0.pointee.next }.filter {
+            $0.pointee.type == XML_TEXT_NODE
+        }
+        .flatMap { (Self.take(xmlNodeGetContent($0)) ?? "").split { $0.isWhitespace } }
+        .joined(separator: " ")
     }
 
     var parent: Element? {
@@ -99,7 +101,9 @@ extension Element {
     var isDisabled: Bool { closest("[disabled]") != nil }
 
     /// The form that a control belongs to.
-    var form: Element? { self["form"].map { root.all("form[id='\($0)']").first } ?? closest("form") }
+    var form: Element? {
+        self["form"].map { root.all("form[id='\($0)']").first } ?? closest("form")
+    }
 
     /// The value that a control would send.
     var value: String {
@@ -115,8 +119,12 @@ extension Element {
     /// The words by which a person knows a link, a button or a field.
     var labels: [String] {
         if let label = self["aria-label"] { return [label] }
-        if tag == "a" || tag == "button" { return text.isEmpty ? [self["title"] ?? ""] : [text, ownText] }
-        let label = closest("label") ?? self["id"].flatMap { (form ?? root).all("label[for='\($0)']").first }
+        if tag == "a" || tag == "button" {
+            return text.isEmpty ? [self["title"] ?? ""] : [text, ownText]
+        }
+        let label =
+            closest("label")
+            ?? self["id"].flatMap { (form ?? root).all("label[for='\($0)']").first }
         return label.map { [$0.text, $0.ownText] } ?? []
     }
 

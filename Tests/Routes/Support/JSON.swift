@@ -27,7 +27,9 @@ enum JSON: Hashable, Sendable {
     func texts(_ name: String) -> [String] { items.map { $0[name].text } }
 
     /// The items in which a member has this value.
-    func having(_ name: String, _ value: JSON) -> JSON { .array(items.filter { $0[name] == value }) }
+    func having(_ name: String, _ value: JSON) -> JSON {
+        .array(items.filter { $0[name] == value })
+    }
 
     /// Some members, as an array.
     func pick(_ names: String...) -> JSON { .array(names.map { self[$0] }) }
@@ -66,14 +68,20 @@ extension JSON: Codable, CustomStringConvertible {
     var description: String {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        do { return String(decoding: try encoder.encode(self), as: UTF8.self) } catch { return "\(error)" }
+        do { return String(decoding: try encoder.encode(self), as: UTF8.self) } catch {
+            return "\(error)"
+        }
     }
 }
 
-extension JSON: ExpressibleByStringInterpolation, ExpressibleByBooleanLiteral, ExpressibleByIntegerLiteral, ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral {
+extension JSON: ExpressibleByStringInterpolation, ExpressibleByBooleanLiteral,
+    ExpressibleByIntegerLiteral, ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral
+{
     init(stringLiteral text: String) { self = .string(text) }
     init(booleanLiteral flag: Bool) { self = .bool(flag) }
     init(integerLiteral number: Int) { self = .number(Double(number)) }
     init(arrayLiteral items: JSON...) { self = .array(items) }
-    init(dictionaryLiteral members: (String, JSON)...) { self = .object(Dictionary(uniqueKeysWithValues: members)) }
+    init(dictionaryLiteral members: (String, JSON)...) {
+        self = .object(Dictionary(uniqueKeysWithValues: members))
+    }
 }

@@ -11,10 +11,22 @@ func withOffice(_ body: (Office, TestNode) async throws -> Void) async throws {
 /// unassigned cases, of which the first is urgent. `office.py` has the same for browsers.
 final class Office {
     private static let emails = [
-        ("Ann Berg <ann.berg@example.com>", "Broadband down since last night", "Hi! Nothing loads since about eleven last night, though all lamps are green. I work from home."),
-        ("Kofi Mensah <kofi@example.com>", "Invoice charged twice", "Your invoice for November was taken from my account twice. Can you send one back?"),
-        ("Elin Åkesson <elin@example.com>", "Ny adress från fredag", "Hej! Vi flyttar på fredag. Kan ni flytta abonnemanget till Storgatan 4?"),
-        ("Ann Berg <ann.berg@example.com>", "A contract as PDF", "Could you send me my contract as a PDF? My bank asks for it."),
+        (
+            "Ann Berg <ann.berg@example.com>", "Broadband down since last night",
+            "Hi! Nothing loads since about eleven last night, though all lamps are green. I work from home."
+        ),
+        (
+            "Kofi Mensah <kofi@example.com>", "Invoice charged twice",
+            "Your invoice for November was taken from my account twice. Can you send one back?"
+        ),
+        (
+            "Elin Åkesson <elin@example.com>", "Ny adress från fredag",
+            "Hej! Vi flyttar på fredag. Kan ni flytta abonnemanget till Storgatan 4?"
+        ),
+        (
+            "Ann Berg <ann.berg@example.com>", "A contract as PDF",
+            "Could you send me my contract as a PDF? My bank asks for it."
+        ),
     ]
 
     let node: TestNode
@@ -28,10 +40,16 @@ final class Office {
         self.node = node
         try await node.admin.directory.put(Team.with { $0.name = "support" })
         try await node.changeQueue("default") { $0.team = "support" }
-        try await node.admin.directory.put(Queue.with { ($0.name, $0.team) = ("support", "support") })
+        try await node.admin.directory.put(
+            Queue.with { ($0.name, $0.team) = ("support", "support") }
+        )
         try await node.set("default-queue", to: "support")
-        eva = try await node.add("eva") { ($0.teams, $0.displayName, $0.maximum) = (["support"], "Eva Lind", 1_000) }
-        sam = try await node.add("sam", .supervisor) { ($0.teams, $0.displayName) = (["support"], "Sam Holm") }
+        eva = try await node.add("eva") {
+            ($0.teams, $0.displayName, $0.maximum) = (["support"], "Eva Lind", 1_000)
+        }
+        sam = try await node.add("sam", .supervisor) {
+            ($0.teams, $0.displayName) = (["support"], "Sam Holm")
+        }
         for (sender, subject, text) in Self.emails {
             let email = """
                 From: \(sender)\nSubject: \(subject)\nContent-Type: text/plain; charset=utf-8
@@ -40,12 +58,19 @@ final class Office {
             let made = try await sam.intake.submit(.mail(Array(email.utf8)), queue: "support")
             cases.append(try require(made.caseID).description)
         }
-        try await node.ctl("case update \(cases[0]) --priority urgent", as: sam)
+        try await sam.cases.execute(
+            .update(.with { $0.priority = .urgent }),
+            on: CaseID(checking: cases[0])
+        )
     }
 
     /// Takes in an email from Kim Ek, and returns its case. `answers` is the case of an earlier one.
     @discardableResult
-    func mail(_ subject: String, answers: String = "", text: String = "Please help.") async throws -> String {
+    func mail(
+        _ subject: String,
+        answers: String = "",
+        text: String = "Please help."
+    ) async throws -> String {
         let messageID = "<\(UUID())@kund.example>"
         let thread = messageIDs[answers].map { "In-Reply-To: \($0)\n" } ?? ""
         let email = """
@@ -59,9 +84,13 @@ final class Office {
 
     /// Takes in an email, whose case Eva takes. A session then shows the case.
     @discardableResult
-    func open(_ subject: String, in session: Session? = nil, at: SourceLocation = #_sourceLocation) async throws -> String {
+    func open(
+        _ subject: String,
+        in session: Session? = nil,
+        at: SourceLocation = #_sourceLocation
+    ) async throws -> String {
         let id = try await mail(subject)
-        try await node.ctl("case take \(id)", as: eva, at: at)
+        try await eva.cases.execute(.assignToMe, on: CaseID(checking: id))
         try await session?.visit("/desk/mine/\(id)", at: at)
         return id
     }
@@ -73,7 +102,9 @@ final class Office {
 
     /// The texts of a case's comments.
     func said(_ id: String, at: SourceLocation = #_sourceLocation) async throws -> [String] {
-        try await node.ctl("case history \(id)", as: sam, at: at).having("kind", "comment").texts("text")
+        try await node.ctl("case history \(id)", as: sam, at: at).having("kind", "comment").texts(
+            "text"
+        )
     }
 
     /// Lets the queue "support" send email.
@@ -92,11 +123,19 @@ extension TestNode {
     }
 
     /// Returns a new session on a person's first page. "admin" signs in with the node's own token.
-    func signIn(_ name: String, language: String = "en", at: SourceLocation = #_sourceLocation) async throws -> Session {
+    func signIn(
+        _ name: String,
+        language: String = "en",
+        at: SourceLocation = #_sourceLocation
+    ) async throws -> Session {
         let session = Session(self, language: language)
         let link = name == "admin" ? "/signin#\(adminToken)" : try await link(for: name)
         try await session.open(link: link, at: at)
-        _ = try require(session.cookies["session"], "\(name) is not signed in: \(session.page.text)", at: at)
+        _ = try require(
+            session.cookies["session"],
+            "\(name) is not signed in: \(session.page.text)",
+            at: at
+        )
         return session
     }
 
@@ -117,7 +156,11 @@ extension Session {
     var caseID: String { all("#moves").first?["data-case"] ?? "" }
 
     /// Adds somebody without an email address in the settings, who then opens the link shown there.
-    func invited(_ name: String, as role: String = "agent", at: SourceLocation = #_sourceLocation) async throws -> Session {
+    func invited(
+        _ name: String,
+        as role: String = "agent",
+        at: SourceLocation = #_sourceLocation
+    ) async throws -> Session {
         try await visit("/settings/people/new", at: at)
         try await submit(["name": name, "role": role], at: at)
         let invited = Session(node)
@@ -128,7 +171,10 @@ extension Session {
     /// Opens the stream of live updates for some lists, and waits until it has begun.
     func follow(_ views: [String]) async throws -> RawConnection {
         let query = Self.encode([("views", views.joined(separator: " "))])
-        let stream = try await node.connect("GET /events?\(query)", headers: ["Cookie": "session=\(cookies["session"] ?? "")"])
+        let stream = try await node.connect(
+            "GET /events?\(query)",
+            headers: ["Cookie": "session=\(cookies["session"] ?? "")"]
+        )
         try await until("the stream begins") { stream.text.contains("\nid: ") }
         return stream
     }

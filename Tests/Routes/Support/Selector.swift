@@ -57,7 +57,9 @@ struct Selector {
             if skip(":") { return pseudoClass() }
             let (isID, isClass, name) = (skip("#"), skip("."), word())
             if isID { return { $0["id"] == name } }
-            if isClass { return { $0["class"]?.components(separatedBy: " ").contains(name) == true } }
+            if isClass {
+                return { $0["class"]?.components(separatedBy: " ").contains(name) == true }
+            }
             return { $0.tag == name }
         }
 

@@ -6,7 +6,7 @@ import Testing
 @testable import ClusterSimulator
 
 /// Runs a short world in which cases are merged, as it is and with a planted fault.
-@Suite(.short) struct MergeWorldTests {
+@Suite(.long) struct MergeWorldTests {
     /// A test goes through these until it has met its occasion, which the first few have.
     private static let seeds: ClosedRange<UInt64> = 1...20
 
@@ -40,7 +40,7 @@ import Testing
         #expect(coverage.missing.filter(wanted.contains).isEmpty)
     }
 
-    @Test func aCommentThatIsShownToTheTargetsCustomerIsFound() {
+    @Test(.release) func aCommentThatIsShownToTheTargetsCustomerIsFound() {
         expectFailure("reads words for") { command, target in
             var command = command
             if command.actor.role == .intake {
@@ -50,7 +50,7 @@ import Testing
         }
     }
 
-    @Test func aMergeWithoutItsFirstStepIsFound() {
+    @Test(.release) func aMergeWithoutItsFirstStepIsFound() {
         expectFailure("has no link to it") { command, _ in
             var command = command
             if command.action.name == .receiveMerge { command.action = .note("no link") }
@@ -58,7 +58,7 @@ import Testing
         }
     }
 
-    @Test func aMergeThatIgnoresChangesBetweenItsStepsIsFound() {
+    @Test(.release) func aMergeThatIgnoresChangesBetweenItsStepsIsFound() {
         expectFailure("does not know of its last comment", "form a cycle") { command, source in
             guard case .merge(let order) = command.action, order.version > 0 else { return command }
             var command = command

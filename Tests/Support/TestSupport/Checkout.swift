@@ -2,9 +2,8 @@ import Foundation
 
 /// Locates files in the source tree that the tests were built from, and tools that the tests need.
 package enum Checkout {
-    /// The path of a Python interpreter that has the packages from `Deploy/test`. Nil if
-    /// `CASECLUSTER_PYTHON` is not set.
-    package static let python = ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"]
+    /// The Python that `Deploy/Scripts/prepare test` installs. Only long tests may use it.
+    package static let python = path(".build/python/bin/python")
 
     /// The absolute path of a file in the tree.
     package static func path(_ name: String) -> String {

@@ -8,7 +8,7 @@ import Testing
 /// limit, even when nodes crash.
 /// Method: agents list and close their cases while nodes are killed. An agent closes no case while
 /// listing, so a list longer than the limit proves that the limit was exceeded.
-@Suite(.short, .timeLimit(.minutes(5)))
+@Suite(.long, .timeLimit(.minutes(5)))
 struct DistributionTests {
     static let cases = TestSize.number("CASECLUSTER_DISPATCHED", else: 150)
     static let claims = TestSize.number("CASECLUSTER_CLAIMS", else: 60)

@@ -7,7 +7,7 @@ import Testing
 /// down removes it after restarting. Other data is kept.
 /// Method: run three real nodes, with one down during the erasure, and search every file in their
 /// data directories.
-@Suite(.short, .timeLimit(.minutes(5)))
+@Suite(.long, .timeLimit(.minutes(5)))
 struct ErasureTests {
     /// Strings that must be gone after the erasure. They appear in the mail's header, subject and
     /// body, and in staff messages.

@@ -13,8 +13,8 @@ import Testing
 /// compare the node's contents with the responses. Requires CASECLUSTER_SHARED, the folder that
 /// holds `intake/mail`. If the variable is set, the folder must exist.
 @Suite(
-    .short,
-    .enabled(if: SampleMails.shared != nil, "CASECLUSTER_SHARED names no folder with mails"),
+    .long,
+    .enabled(if: SampleMails.shared != nil, "needs the folder that CASECLUSTER_SHARED names"),
     .timeLimit(.minutes(3))
 )
 struct IntakeProcessTests {

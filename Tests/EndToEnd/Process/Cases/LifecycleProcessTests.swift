@@ -9,7 +9,7 @@ import Testing
 /// Method: run one node with a nightly job every second, and a one-second reopen window for cases
 /// that must close. Send every command twice, and again after `kill -9`. Mark all staff-only text
 /// and search for the marker in everything that a requester receives.
-@Suite(.short, .timeLimit(.minutes(2)))
+@Suite(.long, .timeLimit(.minutes(2)))
 struct LifecycleProcessTests {
     /// A marker included in all text that requesters must never see.
     static let mark = "HEMLIGT"

@@ -7,11 +7,9 @@ import Testing
 
 /// Goal: the statistics match the case histories, despite crashes and archiving.
 /// Method: agents and a customer act at random while nodes are killed and the nightly job runs
-/// every second. A script recomputes the statistics from the output of `casectl export`. Requires
-/// the Python interpreter named by CASECLUSTER_PYTHON.
+/// every second. A script recomputes the statistics from the output of `casectl export`.
 @Suite(
-    .short,
-    .enabled(if: Checkout.python != nil, "CASECLUSTER_PYTHON names no Python"),
+    .long,
     .timeLimit(.minutes(3))
 )
 struct StatisticsTests {

@@ -5,7 +5,7 @@ import Testing
 
 /// Goal: all nodes lead the same number of shards, also after a node was down.
 /// Method: kill and restart a node under load, then poll until leadership is balanced again.
-@Suite(.short, .timeLimit(.minutes(5)))
+@Suite(.long, .timeLimit(.minutes(5)))
 struct LeaderSpreadTests {
     static let shards = 6
     static let workers = 12

@@ -6,7 +6,7 @@ import TestTraits
 import Testing
 
 /// Tests joining and replacing real nodes under client load.
-@Suite(.short, .timeLimit(.minutes(5)))
+@Suite(.long, .timeLimit(.minutes(5)))
 struct MembershipTests {
     /// Makes a node constantly start new log segments, discard old ones and write checkpoints.
     static let smallLimits = [

@@ -10,7 +10,7 @@ import Testing
 /// transfer and installation. Its rows then match the other replicas.
 /// Method: pause the follower with SIGSTOP until the others have compacted their logs. Time the
 /// kills by watching its directory. Every kill after the first also discards unsynced data.
-@Suite(.short, .timeLimit(.minutes(10)))
+@Suite(.long, .timeLimit(.minutes(10)))
 struct SnapshotCrashTests {
     static let shards = 2
     /// Retains only about five comments per group in the log, so that a follower soon needs a

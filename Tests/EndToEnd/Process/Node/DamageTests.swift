@@ -9,7 +9,7 @@ import Testing
 /// damaged, it refuses to start and reports the file and offset.
 /// Method: kill a node under load, copy its directory, damage each copy in one place and start it.
 /// The log's own tests cover every offset, while these tests cover the whole process.
-@Suite(.short, .timeLimit(.minutes(3)))
+@Suite(.long, .timeLimit(.minutes(3)))
 struct DamageTests {
     /// The number of positions at which the test truncates the log's last writes.
     static let tailCuts = 24

@@ -6,7 +6,7 @@ import TestTraits
 import Testing
 
 /// Tests unauthenticated connections to a node's listeners, and certificate renewal for the web UI.
-@Suite(.short, .timeLimit(.minutes(2)))
+@Suite(.long, .timeLimit(.minutes(2)))
 struct EdgeTests {
     /// Goal: idle and slow connections do not lock users out, break the node's log or crash the
     /// node.

@@ -10,7 +10,7 @@ import Testing
 /// Goal: every invalid request gets a descriptive error, and the node keeps serving.
 /// Method: send tables of invalid calls to one node and check each error's code, field and message.
 /// Also send seeded random bytes. End each test with a valid call.
-@Suite(.short, .timeLimit(.minutes(2)))
+@Suite(.long, .timeLimit(.minutes(2)))
 struct HostileWireTests {
 
     private struct Scene {

@@ -4,7 +4,7 @@ import TestTraits
 import Testing
 
 /// Plays somebody's own AI agent, with a token, against a real node.
-@Suite(.short, .timeLimit(.minutes(2)))
+@Suite(.long, .timeLimit(.minutes(2)))
 struct AIAgentTests {
     private let answer = "Switch the router off for ten seconds."
 

@@ -4,7 +4,7 @@ import ProcessSupport
 import TestTraits
 import Testing
 
-@Suite(.short, .timeLimit(.minutes(2)))
+@Suite(.long, .timeLimit(.minutes(2)))
 struct ChaosCommandTests {
     /// Negative control: a node that does not sync must lose data. This proves that the plans with
     /// power cuts can detect a missing sync.

@@ -7,14 +7,9 @@ import Testing
 /// Goal: a client can use a node with only the committed .proto files and the standard gRPC
 /// library.
 /// Method: a Python script compiles the files and makes the calls of a basic integration. This test
-/// checks its report. Requires a Python with `grpcio` and `grpcio-tools`, named by
-/// CASECLUSTER_PYTHON.
+/// checks its report.
 @Suite(
-    .short,
-    .enabled(
-        if: Checkout.python != nil,
-        "CASECLUSTER_PYTHON names no Python with grpcio and grpcio-tools"
-    ),
+    .long,
     .timeLimit(.minutes(2))
 )
 struct PythonClientTests {

@@ -5,7 +5,7 @@ import TestTraits
 import Testing
 
 /// Tests the exit codes and output of the real command-line program.
-@Suite(.short, .timeLimit(.minutes(2))) struct TerminalTests {
+@Suite(.long, .timeLimit(.minutes(2))) struct TerminalTests {
     private let options: NodeProcess.Options
 
     init() throws { options = try NodeProcess.Options(["--shards", "2"], hasTLS: true) }

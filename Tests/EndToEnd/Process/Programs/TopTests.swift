@@ -5,7 +5,7 @@ import Testing
 
 /// Goal: `casectl cluster top` shows the state of three real nodes, as a live view in a terminal
 /// and as printed samples otherwise.
-@Suite(.short, .timeLimit(.minutes(3)))
+@Suite(.long, .timeLimit(.minutes(3)))
 struct TopTests {
     private struct Sample: Decodable {
         struct Node: Decodable {

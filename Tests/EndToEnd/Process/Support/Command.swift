@@ -34,7 +34,7 @@ enum Command {
     /// The options for a script in `Python/`.
     static func python(_ script: String, _ arguments: String...) -> ChildProcess.Options {
         let path = Checkout.path("Tests/EndToEnd/Process/Python/\(script)")
-        return .init(Checkout.python ?? "python3", [path] + arguments, environment: environment)
+        return .init(Checkout.python, [path] + arguments, environment: environment)
     }
 
     /// The test's environment without the variables that configure a node.

@@ -6,7 +6,7 @@ import TestTraits
 import Testing
 
 /// Tests the helpers that the other process tests rely on.
-@Suite(.short, .timeLimit(.minutes(1)))
+@Suite(.long, .timeLimit(.minutes(1)))
 struct SupportTests {
     @Test func aChildEndsWithItsCodeOrItsSignal() async throws {
         let shell = { (words: String) in ChildProcess.Options("sh", ["-c", words]) }

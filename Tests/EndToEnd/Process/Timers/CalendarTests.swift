@@ -9,7 +9,7 @@ import Testing
 /// time.
 /// Method: run three nodes under libfaketime, and jump their clocks to shortly before each expected
 /// event.
-@Suite(.short, .timeLimit(.minutes(10)))
+@Suite(.long, .timeLimit(.minutes(10)))
 struct CalendarTests {
     /// The furthest that the test moves the clocks in one jump, in hours. The default jumps over
     /// nights that the test does not check. Set it to 12 to run the nightly job for every night.

@@ -8,7 +8,7 @@ import Testing
 /// Goal: a single node does not accept a forward clock jump of more than a day until an operator
 /// confirms it. Until then tokens stay valid, no case is closed, and users can work. A restart does
 /// not count as confirmation.
-@Suite(.short, .timeLimit(.minutes(2)))
+@Suite(.long, .timeLimit(.minutes(2)))
 struct ClockStepTests {
     private static let step = TimeSpan.days(400)
     private static let begin = Timestamp(millisecondsSince1970: 1_773_000_000_000)

@@ -2,6 +2,7 @@ import CaseModel
 import DirectorySupport
 import Foundation
 import Primitives
+import TestSupport
 import TestTraits
 import Testing
 
@@ -58,7 +59,7 @@ import Testing
     /// Goal: daylight saving transitions, holidays and breaks are handled correctly.
     /// Method: compare 10,000 cases with a Python script that uses zoneinfo and counts in 15-minute
     /// steps.
-    @Test(.enabled(if: ZoneFiles.areThere), .enabled(if: python != nil, "no python3"))
+    @Test(.long)
     func agreesWithPython() throws {
         var random = SeededGenerator(seed: 1)
         let zones = [
@@ -95,18 +96,13 @@ import Testing
         #expect(wrong.isEmpty, "\(wrong.prefix(5))")
     }
 
-    private static let python: String? = {
-        let named = ProcessInfo.processInfo.environment["CASECLUSTER_PYTHON"] ?? "/usr/bin/python3"
-        return FileManager.default.isExecutableFile(atPath: named) ? named : nil
-    }()
-
     private static func ask(_ questions: [String], _ holidays: [String]) throws -> [Int64] {
         let folder = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         let input = folder.appending(path: "questions")
         try Data(questions.joined(separator: "\n").utf8).write(to: input)
         let process = Process()
-        process.executableURL = URL(filePath: try #require(python))
+        process.executableURL = URL(filePath: Checkout.python)
         process.arguments = ["-c", script, input.path(), holidays.joined(separator: " ")]
         let output = Pipe()
         process.standardOutput = output

@@ -9,12 +9,12 @@ import Testing
         try Array(json).withUnsafeBytes { try APISchema.shared[name].bytes(fromJSON: $0) }
     }
 
-    @Test(.enabled(if: Checkout.python != nil, "CASECLUSTER_PYTHON names no Python with protobuf"))
+    @Test(.long)
     func everyMessageConvertsAsInGooglesLibrary() async throws {
         let script = Checkout.path("Tests/Modules/Cases/CaseJSONTests/random_messages.py")
         // This suite runs at the lowest priority, so the script gets no time limit of its own.
         let (python, output) = try ChildProcess.piped(
-            .init(try #require(Checkout.python), ["-B", script])
+            .init(Checkout.python, ["-B", script])
         )
         let lines = Array(await output.rest().utf8).split(separator: 10)
         #expect(await python.end() == 0)

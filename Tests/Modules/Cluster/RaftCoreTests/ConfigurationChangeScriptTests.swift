@@ -9,7 +9,7 @@ import Testing
 @Suite(
     "Configuration change scripts",
     .short,
-    .enabled(if: OracleScripts.areThere, "the oracle folder is absent")
+    .enabled(if: OracleScripts.areThere, "needs the folder that CASECLUSTER_SHARED names")
 )
 struct ConfigurationChangeScriptTests {
     @Test(arguments: OracleScripts.names("confchange"))

@@ -120,19 +120,10 @@ enum Script {
     }
 }
 
-/// Locates etcd's published Raft test scripts, which are not in this repository. Looks in
-/// `RAFT_ORACLE_DIR`, then in `CASECLUSTER_SHARED`, then next to the checkout. If they are missing,
-/// the suites that need them are reported as skipped.
+/// Locates etcd's published Raft test scripts, which are not in this repository.
 enum OracleScripts {
-    static let folder: URL? = {
-        let environment = ProcessInfo.processInfo.environment
-        var places: [URL] = []
-        if let path = environment["RAFT_ORACLE_DIR"] { places.append(URL(filePath: path)) }
-        if let path = environment["CASECLUSTER_SHARED"] {
-            places.append(URL(filePath: path).appending(path: "oracles/etcd-raft"))
-        }
-        return places.first { FileManager.default.fileExists(atPath: $0.path) }
-    }()
+    static let folder = ProcessInfo.processInfo.environment["CASECLUSTER_SHARED"]
+        .map { URL(filePath: $0).appending(path: "oracles/etcd-raft") }
 
     static var areThere: Bool { folder != nil }
 

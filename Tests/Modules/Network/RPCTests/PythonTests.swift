@@ -8,18 +8,16 @@ import TestSupport
 import TestTraits
 import Testing
 
-/// Tests interoperability with the official gRPC implementation. Requires a Python with `grpcio`,
-/// named by CASECLUSTER_PYTHON. Skipped otherwise, because the build does not provide one.
+/// Tests interoperability with the official gRPC implementation.
 @Suite(
-    .short,
-    .enabled(if: Checkout.python != nil, "CASECLUSTER_PYTHON names no Python with grpcio"),
+    .long,
     .timeLimit(.minutes(2))
 )
 struct PythonTests {
 
     private func python(_ script: String, _ arguments: [String] = []) throws -> ChildProcess.Options
     {
-        .init(try #require(Checkout.python), ["-c", script] + arguments)
+        .init(Checkout.python, ["-c", script] + arguments)
     }
 
     @Test(arguments: Security.allCases)

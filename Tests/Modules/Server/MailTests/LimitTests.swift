@@ -195,9 +195,9 @@ import Testing
     /// All objects of the MIME library are released, so memory use stays flat over thousands of
     /// mails.
     ///
-    /// Other tests allocate memory in the same process, so growth is measured in several rounds.
+    /// Caches fill at first, so growth is measured in several rounds.
     /// Only a leak causes growth in every round.
-    @Test func nothingLeaks() throws {
+    @Test(.tags(.exclusive)) func nothingLeaks() throws {
         let padding = String(repeating: "All work and no play makes a long mail.\n", count: 200)
         let mails = Fixtures.awkward.map { $0 + Array(padding.utf8) }
         var growth: [Int] = []

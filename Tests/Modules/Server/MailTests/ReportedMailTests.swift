@@ -4,7 +4,7 @@ import TestTraits
 import Testing
 
 /// Regression tests for mails that were once parsed incorrectly.
-@Suite(.short, .enabled(if: ReportedMail.isThere, "needs the mails that CASECLUSTER_SHARED names"))
+@Suite(.short, .enabled(if: ReportedMail.isThere, "needs the folder that CASECLUSTER_SHARED names"))
 struct ReportedMailTests {
     @Test(arguments: ReportedMail.texts)
     func text(file: String, text: String) throws {

@@ -3,7 +3,7 @@ import TestTraits
 import Testing
 
 /// Parses complete mails sent by real mail clients.
-@Suite(.short, .enabled(if: Fixtures.hasSamples, "needs the sample mails that CASECLUSTER_SHARED names"))
+@Suite(.short, .enabled(if: Fixtures.hasSamples, "needs the folder that CASECLUSTER_SHARED names"))
 struct SampleMailTests {
     struct Expectation: Sendable, CustomStringConvertible {
         var file: String
