@@ -61,8 +61,7 @@ extension ShardReader {
                 (SELECT count(*) FROM timers WHERE at <= ?2 AND (1 << kind) & ?3)
             FROM deliveries
             """
-        let kinds = TimerTable.Hold.afterRestore(through: now).mask
-        let counts = try sql.first(select, latest, now, kinds) {
+        let counts = try sql.first(select, latest, now, TimerTable.heldMask) {
             ($0.bits(0), $0.bits(1), $0.bits(2))
         }
         return counts ?? (0, 0, 0)

@@ -8,7 +8,7 @@ struct TimerTable {
     /// The timers that a customer's reply cancels.
     private static let awaitingReply: [CaseTimer.Kind] = [.close, .remind, .noReply]
     /// The timers that wait after a restore, with one bit for each kind.
-    private static let heldMask: Int64 = (awaitingReply + [.erase]).reduce(0) {
+    static let heldMask: Int64 = (awaitingReply + [.erase]).reduce(0) {
         $0 | 1 << $1.rawValue
     }
 

@@ -20,7 +20,7 @@ import Testing
     @Test func aCommandOfTheNextVersionIsRefusedUntilTheUpgrade() {
         var cluster = TestCluster.founded()
         cluster.must(.reportVersion(NodeID(1), known: .next))
-        #expect(cluster.state.versionError(of: NextCommand())?.detail.kind == .version)
+        #expect(cluster.state.versionError(of: NextCommand())?.detail.kind == "version")
         cluster.must(.raiseClusterVersion(.next))
         #expect(cluster.state.versionError(of: NextCommand()) == nil)
     }

@@ -50,7 +50,7 @@ extension SimulatedClient {
                 let store = shard.local?.machine.machine.store
                 guard let found = store?.busyCase(id, through: index) else { return false }
                 server.world.coverage[.readFromMemory] += 1
-                reply.value(.seen(CaseView(found.record)))
+                reply.value(.seen(CaseView(found)))
                 return true
             } _: { grant in
                 if let failure = grant.failure {

@@ -179,7 +179,7 @@ struct EmailComposer {
     private var lastDay: String? {
         let window = record.reopenWindow ?? settings.reopenWindow
         guard window > .days(1) else { return nil }
-        return zone.days(2, through: now + window).first.map { t.day($0.name) }
+        return t.day(CivilDay(number: zone.day(at: now + window).number - 1).date)
     }
 
     private var zone: ZoneRules { ZoneFiles.rules(named: settings.zone) ?? .utc }
@@ -201,7 +201,7 @@ struct EmailComposer {
         guard message.history.isEmpty else { return message.history.map(quote) }
         guard var answered = message.answered else { return [] }
         // A reminder quotes staff's question. An AI agent's reply would quote the visitor.
-        if withholdsVisitorsWords, message.notice != nil { return [] }
+        if withholdsVisitorsWords, message.isByAI { return [] }
         // The built-in AI agent sends nothing but the article, since a sender can be made up.
         if message.by == .assistant { return [] }
         // The customer may have pasted a link, and will pass this email on in their reply.
