@@ -117,7 +117,7 @@ import WebPages
     }
 
     @Test func strangersHaveLimitsOnUnreadResponsesAndUnpackedBytes() async throws {
-        try await withCentre { centre, node in
+        try await withCentre(largeLog: true) { centre, node in
             func connect(
                 _ call: String,
                 _ body: String,
@@ -194,8 +194,8 @@ import WebPages
         }
     }
 
-    @Test(.long) func theLargestFileFitsInBase64() async throws {
-        try await withCentre { centre, node in
+    @Test(.release) func theLargestFileFitsInBase64() async throws {
+        try await withCentre(largeLog: true) { centre, node in
             let content = JSON.string(Data(repeating: 0xA7, count: 25 << 20).base64EncodedString())
             let upload: JSON = [
                 "caseId": .string(try await centre.create()), "fileName": "film.mp4",

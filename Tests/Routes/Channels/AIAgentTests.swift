@@ -259,7 +259,17 @@ private struct Turn: Equatable {
     }
 
     @Test(.long) func noInjectionOrModelGetsAWordToACustomer() async throws {
-        let (texts, paths) = (Self.injections, Locked<[String]>([]))
+        try await inject(
+            Self.injections.enumerated().filter { $0.offset % 3 == 0 }.map { $0.element }
+        )
+    }
+
+    @Test(.release) func noneOfAllInjectionsGetsAWordToACustomer() async throws {
+        try await inject(Self.injections)
+    }
+
+    private func inject(_ texts: [String]) async throws {
+        let paths = Locked<[String]>([])
         let liar = try await startLiar(paths)
         try await withAgent { centre, node, outbox in
             try await node.ctl("article change fuse --question", Self.wordy)

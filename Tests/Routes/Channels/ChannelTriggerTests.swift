@@ -93,7 +93,8 @@ import Testing
                 is: ["default", "normal", [], [:]]
             )
             check(
-                try await node.runCtl("case history \(email) --output text", as: centre.sam).output,
+                try await node.runCtl("case history \(email) --output table", as: centre.sam)
+                    .output,
                 has: "triggers  Fraud, Cards"
             )
 
@@ -178,9 +179,13 @@ import Testing
         return cases
     }
 
-    @Test func aTriggersTestListsTheCasesOnWhichItThenActs() async throws { try await predict(40) }
+    @Test(.long) func aTriggersTestListsTheCasesOnWhichItThenActs() async throws {
+        try await predict(40)
+    }
 
-    @Test(.release) func aTriggersTestIsRightForAThousandCases() async throws { try await predict(1_000) }
+    @Test(.release) func aTriggersTestIsRightForAThousandCases() async throws {
+        try await predict(1_000)
+    }
 
     private func predict(_ count: Int) async throws {
         try await withNight { centre, node in

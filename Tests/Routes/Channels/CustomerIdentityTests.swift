@@ -11,7 +11,7 @@ import Testing
     private let phone = "+46701740612"
 
     @Test func aPersonIsOneCustomerAndIsExportedAndErasedWhole() async throws {
-        try await withCentre(shards: 4) { centre, node in
+        try await withCentre(shards: 4, largeLog: true) { centre, node in
             @discardableResult
             func customer(_ words: String) async throws -> JSON {
                 try await centre.ctl("customer \(words)")[0]

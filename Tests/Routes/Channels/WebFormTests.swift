@@ -192,7 +192,7 @@ import Testing
     }
 
     @Test func aStrangerSendsALongLetterButNoFloodOfBytes() async throws {
-        try await withCentre { _, node in
+        try await withCentre(largeLog: true) { _, node in
             /// Begins a post whose body never comes.
             func announce(_ megabytes: Int, _ subtype: String) async throws -> RawConnection {
                 let headers = [

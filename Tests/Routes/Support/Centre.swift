@@ -4,8 +4,12 @@ import Foundation
 import Testing
 
 /// Runs `body` with a new node that has the widget "shop" and the supervisor Sam.
-func withCentre(shards: Int = 2, _ body: (Centre, TestNode) async throws -> Void) async throws {
-    try await withNode(configure: { $0.shardCount = shards }) { node in
+func withCentre(
+    shards: Int = 2,
+    largeLog: Bool = false,
+    _ body: (Centre, TestNode) async throws -> Void
+) async throws {
+    try await withNode(largeLog: largeLog, configure: { $0.shardCount = shards }) { node in
         try await node.admin.directory.put(Widget.with { $0.name = "shop" })
         try await node.set("country-code", to: "46")
         try await body(Centre(node: node, sam: node.add("sam", .supervisor)), node)

@@ -3,8 +3,11 @@ import Foundation
 import Testing
 
 /// Runs `body` with a new node that has the usual people and cases.
-func withOffice(_ body: (Office, TestNode) async throws -> Void) async throws {
-    try await withNode { try await body(Office($0), $0) }
+func withOffice(
+    largeLog: Bool = false,
+    _ body: (Office, TestNode) async throws -> Void
+) async throws {
+    try await withNode(largeLog: largeLog) { try await body(Office($0), $0) }
 }
 
 /// The team and default queue "support", the agent Eva Lind, the supervisor Sam Holm, and four

@@ -11,7 +11,9 @@ import Testing
 @testable import casenode
 
 /// Runs `body` with a new single-node cluster in this process, and stops the node afterwards.
+/// Commands over 32 kB need a `largeLog`, for which the start writes 64 MB.
 func withNode(
+    largeLog: Bool = false,
     configure: (inout NodeConfiguration) -> Void = { _ in },
     _ body: (TestNode) async throws -> Void
 ) async throws {
@@ -22,7 +24,7 @@ func withNode(
     configuration.dataDirectory = directory.path + "/data"
     (configuration.plaintext, configuration.listenPort, configuration.shardCount) = (true, 0, 2)
     (configuration.storeThreads, configuration.loopThreads) = (1, 1)
-    configuration.logSegmentBytes = 1 << 20
+    configuration.logSegmentBytes = largeLog ? 32 << 20 : 1 << 20
     configuration.operationsListenPort = try #require(SidePort("0"))
     configuration.consoleListenPort = try #require(SidePort("0"))
     configure(&configuration)

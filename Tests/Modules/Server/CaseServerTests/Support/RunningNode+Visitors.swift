@@ -1,5 +1,6 @@
 import CaseAPI
 import Foundation
+import NIOCore
 import Primitives
 import RPC
 
