@@ -199,7 +199,7 @@ import Testing
             for number in 0..<110 {
                 let rest = number % 2 == 1 ? "Desklamps\n\nIt is dark." : "Dark\n\nThe lamp is off."
                 let email = "From: c\(number)@kund.example\nSubject: \(rest)\n"
-                ids.append(try await node.receive(email: email).caseID)
+                ids.append(try await node.receive(email: email).caseIDText)
             }
             ids.sort(by: >)
             try await until("all cases are found, the newest first") {
@@ -247,7 +247,7 @@ private struct Archive {
                 From: \(sender)\nSubject: \(subject)\nMessage-ID: <\(name)@kund.example>
                 Content-Type: text/plain; charset=utf-8\n\n\(text)\n
                 """
-            ids[name] = try await office.node.receive(email: email).caseID
+            ids[name] = try await office.node.receive(email: email).caseIDText
         }
         ids["call"] = try await ctl("intake call -", input: Self.call)[0]["id"].text
         let other = try await ctl(
@@ -265,7 +265,9 @@ private struct Archive {
     }
 
     func found(_ query: String, as caller: CaseClient? = nil) async throws -> String {
-        let hits = try await office.node.ctl("search", query, as: caller ?? office.sam).texts("id")
+        let hits = try await (caller ?? office.sam).cases.search(query).hits.map {
+            "\($0.record.id)"
+        }
         return hits.map { id in ids.first { $0.value == id }?.key ?? id }.joined(separator: " ")
     }
 

@@ -113,6 +113,6 @@ extension Office {
             From: \(sender)\nTo: support@example.com\nSubject: \(subject)
             Message-ID: <\(UUID())@kund.example>\n\n\(text)\n
             """
-        return try await node.receive(email: email).caseID
+        return try await node.receive(email: email).caseIDText
     }
 }

@@ -8,7 +8,7 @@ import Testing
             let id = try await office.mail("Cheap pills")
             func mark() async throws {
                 try await eva.visit("/desk/mine/\(id)")
-                try await eva.press(eva.find("button[data-key='!']"))
+                try await eva.press(eva.find("main button[data-key='!']"))
                 eva.see("Marked as spam. The sender is blocked.", in: "#strip")
             }
             try await mark()
@@ -25,7 +25,9 @@ import Testing
             sam.see("Enter an email address", in: "#field-sender-error")
             try await sam.submit(["sender": "@Junk.example"])
             sam.see("everybody at junk.example now go to the Trash", in: "main")
-            sam.see(["junk.example", "kim@kund.example"], in: "main tbody tr > :first-child")
+            sam.see(2, of: "main tbody tr")
+            sam.see("junk.example", in: "main tbody tr:first-child")
+            sam.see("kim@kund.example", in: "main tbody tr + tr")
             try await sam.press("Unblock kim@kund.example")
             sam.see("no longer blocked", in: "main")
             check(try await office.shown(office.mail("A real question"))["status"], is: "new")

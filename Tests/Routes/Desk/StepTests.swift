@@ -7,7 +7,7 @@ import Testing
         try await withOffice { office, node in
             let (sam, id) = try await (node.signIn("sam"), office.mail("Buy now"))
             try await sam.visit("/desk/waiting/\(id)")
-            try await sam.press("Move to Trash")
+            try await sam.press("Move to Trash", in: "main")
             try await sam.press("Restore", in: "#strip")
             sam.see(["Case restored"], in: "#strip")
             for (action, refusal) in [
