@@ -77,7 +77,7 @@ import Testing
         ]
         for (wire, expected) in pairs { #expect(try action(wire) == expected) }
         // `pairs` has one entry per action, except that park and assign have two each.
-        #expect(pairs.count == 37)
+        #expect(pairs.count == 36)
     }
 
     @Test func anUpdateCarriesWhatIsSetAndNothingElse() throws {

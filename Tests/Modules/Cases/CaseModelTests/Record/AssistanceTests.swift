@@ -28,7 +28,9 @@ import Testing
     }
 
     private func quoted() throws -> CaseRecord {
-        try step(Fixture.record(.new), reply, by: .ownerAI, Self.quote).record
+        let create = Fixture.command(.create(Fixture.newCase()), by: .requester)
+        let new = try CaseMachine.step(nil, create, at: Fixture.now, newID: Fixture.id).get()
+        return try step(new.record, reply, by: .ownerAI, Self.quote).record
     }
 
     private func articles(in event: CaseEvent?) -> ArticleUse? {

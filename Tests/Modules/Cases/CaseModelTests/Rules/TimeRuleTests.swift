@@ -83,7 +83,16 @@ import Testing
     /// A restored case has the same status, data and visibility as before it was deleted.
     @Test(arguments: CaseStatus.allCases.filter { $0 != .deleted })
     func restoredCaseIsUnchanged(status: CaseStatus) throws {
-        let before = Fixture.record(status)
+        var before = Fixture.record(status)
+        before.milestones = [
+            Milestone(
+                kind: .created,
+                at: before.createdAt,
+                queue: before.queue,
+                team: before.team,
+                value: 0
+            )
+        ]
         let delete = CaseAction.delete(reason: "a mistake")
         let binned = try #require(Fixture.result(before, delete, by: .supervisor).value).record
         #expect(binned.status == .deleted && !binned.isErased)

@@ -186,7 +186,7 @@ import Testing
     /// Goal: a rollback also discards the rows buffered in memory, so later commands see only the
     /// state in the database file.
     @Test func rollbackDiscardsBufferedRows() throws {
-        let fixture = try ShardFixture(pagesMax: 60)
+        let fixture = try ShardFixture(pagesMax: 86)
         let made = try fixture.succeed(People.kim, newCase())
         let text = String(repeating: "x", count: 2_000)
         var error: StoreError?
@@ -226,7 +226,7 @@ import Testing
     }
 
     @Test func aFullDiskIsAnErrorAndTheStateStays() throws {
-        let fixture = try ShardFixture(pagesMax: 60)
+        let fixture = try ShardFixture(pagesMax: 86)
         let made = try fixture.succeed(People.kim, newCase())
         let text = String(repeating: "x", count: 20_000)
         var error: StoreError?

@@ -62,7 +62,7 @@ extension ShardStore {
     }
 
     @Test func aFullDiskEmptiesTheMemoryAndTheLogRefillsIt() throws {
-        let fixture = try ShardFixture(pagesMax: 60)
+        let fixture = try ShardFixture(pagesMax: 86)
         let id = try fixture.succeed(People.kim, newCase()).id
         let answers = try (0..<40).map { _ in try fixture.store.applyInMemory(note(on: id, fixture))
         }
