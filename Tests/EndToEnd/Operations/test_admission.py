@@ -111,3 +111,19 @@ def test_a_disk_that_returns_during_its_replacement_stays(peers):
     peers.start([3])
     until("the successor has left", lambda: [node["node_id"] for node in peers.ctl("admin", "cluster", "status")[0]["nodes"]] == [1, 2, 3])
     assert peers.voters() == {1, 2, 3}
+
+
+def test_a_disk_that_is_lost_again_during_its_replacement_is_replaced(peers):
+    disk = peers.work / "data-3"
+    peers.start(NODES, "--bootstrap")
+    peers.stop(3)
+    for successor in (4, 5):
+        shutil.rmtree(disk)
+        with socket.create_server(("127.0.0.1", peers.port + PEER + 3)):
+            peers.launch(3)
+            peers.processes[3].wait(60)
+        until("the successor is a learner", lambda successor=successor: all(
+            successor in group["learners"] for group in peers.ctl("admin", "cluster", "status")[0]["groups"]))
+    shutil.rmtree(disk)
+    peers.start([3])
+    until("the last successor has taken over", lambda: peers.voters() == {1, 2, 6})

@@ -135,12 +135,14 @@ final class PeerNetwork: Sendable {
     func assertNothingLost(_ parts: NodeAssembly) async throws {
         guard access(parts.directory.foundedPath, F_OK) != 0 else { return }
         let calls = RPCPeerClient(links: links)
+        // Predecessors had this node's address, so they can never answer.
+        let peers = links.peers.filter { addresses[$0] != parts.peerAddress }
         // A node without peers skips the data-loss check, because no other node can depend on data
         // that it has lost.
-        while !links.peers.isEmpty {
+        while !peers.isEmpty {
             guard !links.isRemoved else { throw NodeRemoved(node: node) }
             var answers = 0
-            for peer in links.peers {
+            for peer in peers {
                 let knows = await withCheckedContinuation { continuation in
                     calls.probe(at: peer, within: Self.probeTime) { look in
                         continuation.resume(returning: look?.knowsCaller)
@@ -153,7 +155,7 @@ final class PeerNetwork: Sendable {
             }
             // Stop asking once this node and the peers that responded form a quorum. Waiting for
             // that costs nothing, because the cluster cannot work without a quorum.
-            if answers + 1 > (links.peers.count + 1) / 2 { return }
+            if answers + 1 > (peers.count + 1) / 2 { return }
             try await Task.sleep(for: .milliseconds(ClusterBootstrap.pauseMilliseconds))
         }
     }

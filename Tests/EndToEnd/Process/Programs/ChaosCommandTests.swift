@@ -4,7 +4,7 @@ import ProcessSupport
 import TestTraits
 import Testing
 
-@Suite(.long, .timeLimit(.minutes(2)))
+@Suite(.long, .timeLimit(.minutes(5)))
 struct ChaosCommandTests {
     /// Negative control: a node that does not sync must lose data. This proves that the plans with
     /// power cuts can detect a missing sync.
@@ -25,7 +25,7 @@ struct ChaosCommandTests {
         let directory = try TemporaryDirectory()
         let options = Command.options(
             "casechaos",
-            ["--minutes", "0.1", "--seeds", "2", "--seed", "1"]
+            ["--minutes", "0.2", "--seeds", "2", "--seed", "1"]
                 + ["--faults", "pause", "--workload", "register"],
             environment: ["TMPDIR": directory.path, "CASECLUSTER_BIN": NodeProcess.programs]
         )
