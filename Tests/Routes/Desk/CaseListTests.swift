@@ -12,11 +12,11 @@ import Testing
         "all;priority=urgent;sort=updated", "all;channel=email", "queue.support;status=pending",
         "all;queue=support;assignee=eva",
     ]
-    private static let changes = [
-        "take", "take", "comment --text Which?", "comment --text Soon. --keep-open", "park",
-        "escalate",
-        "update --add-tag vip", "update --priority urgent", "transfer-queue --to phones",
-        "propose-solution --message Done.", "close --notes Gone.", "delete",
+    private static let changes: [CaseOperation] = [
+        .assignToMe, .assignToMe, .comment("Which?"), .comment("Soon.", keepOpen: true), .park(),
+        .escalate(to: .supervisor), .addTag("vip"), .update(.with { $0.priority = .urgent }),
+        .transfer(toQueue: "phones"), .proposeSolution(message: "Done."), .close(notes: "Gone."),
+        .delete(),
     ]
 
     /// The rank of each row in each view, and the sidebar's counts.
@@ -78,11 +78,13 @@ import Testing
             for _ in 0..<50 {
                 let change = try require(Self.changes.randomElement(using: &chance))
                 let id = try require(cases.randomElement(using: &chance))
-                // Some of the random changes are not allowed.
-                _ = try await node.runCtl(
-                    "case \(change) \(id)",
-                    as: Bool.random(using: &chance) ? office.eva : office.sam
-                )
+                let caller = Bool.random(using: &chance) ? office.eva : office.sam
+                do throws(CaseClientError) {
+                    try await caller.cases.execute(change, on: CaseID(checking: id))
+                } catch {
+                    // Some of the random changes are not allowed, or change nothing.
+                    check(error.refused || error.code == .invalidArgument, "\(error)")
+                }
             }
             let last = try await office.mail("The last")
             try await until("the last case's event") { stream.text.contains("case-\(last)") }

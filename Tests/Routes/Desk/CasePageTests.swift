@@ -172,7 +172,7 @@ import Testing
 
     /// A browser needs quadratic time for this text as one block.
     @Test func aLongTextOfMixedDirectionsIsSplitIntoBlocks() async throws {
-        try await withNode { node in
+        try await withNode(largeLog: true) { node in
             try await node.add("sam", .supervisor)
             let text = String(repeating: "a א ", count: 20_000)
             let made = try await node.receive(

@@ -38,7 +38,7 @@ import Testing
             // A case that was closed with a comment stays in its owner's list until it is read.
             let eva = try await node.signIn("eva")
             try await eva.visit("/desk/mine/\(id)")
-            eva.see("Closed with a comment", in: "#case-\(id)")
+            eva.see(1, of: ".group:has-text(Closed with a comment) + #case-\(id)")
             try await eva.press("Mark as read")
             eva.see(0, of: "#case-\(id)")
 

@@ -114,7 +114,7 @@ import Testing
         }
     }
 
-    @Test func thirtyEmailsChatsAndCallsAreAllAnswered() async throws {
+    @Test(.long) func thirtyEmailsChatsAndCallsAreAllAnswered() async throws {
         try await withNode { node in
             let (count, admin) = (30, try await node.signIn("admin"))
             try await node.ctl("queue set default --address support@example.com")
@@ -185,7 +185,7 @@ import Testing
         let id = desk.caseID
         // A call counts as answered, so it needs no message.
         if desk.all("[value=resolve][data-required]").isEmpty {
-            try await desk.press(desk.find("button[data-key=S]"))
+            try await desk.press(desk.find("#moves button[data-key=S]"))
         } else {
             try await desk.press("Send and resolve", ["text": "It is mended."])
         }
