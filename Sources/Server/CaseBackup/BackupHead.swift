@@ -5,11 +5,11 @@ extension BackupHead {
     init(begunAt: Timestamp, shardCount: Int) {
         self.init(
             begunAt: begunAt,
-            groups: Array(repeating: GroupProgressRecord(), count: shardCount + 1)
+            groups: Array(repeating: GroupProgress(), count: shardCount + 1)
         )
     }
 
-    subscript(group: GroupID) -> GroupProgressRecord {
+    subscript(group: GroupID) -> GroupProgress {
         get { groups[Int(group.rawValue)] }
         set { groups[Int(group.rawValue)] = newValue }
     }
@@ -56,7 +56,7 @@ extension BackupHead {
 /// forge its numbers, and sums of them must not overflow.
 private let indexMax = LogIndex(1 << 62)
 
-extension GroupProgressRecord {
+extension GroupProgress {
     package var brokenInvariant: String? {
         max(copied, shipped) > indexMax ? "an index is too high" : nil
     }
@@ -77,7 +77,7 @@ extension GroupProgressRecord {
             || shipped.rawValue > copied.rawValue + BackupLimits.copyEntriesMax
     }
 
-    mutating func merge(_ other: GroupProgressRecord) {
+    mutating func merge(_ other: GroupProgress) {
         base = max(base, other.base)
         gapFrom = max(gapFrom, other.gapFrom)
         gapUntil = max(gapUntil, other.gapUntil)

@@ -47,7 +47,7 @@ extension Shipper {
             as: "copies/\(group.rawValue)/\(time.rawValue)-\(node)"
         )
         let oldest = try keptCopies(of: group).first?.time ?? time
-        var next = GroupProgressRecord(copied: index, copiedAt: time, oldestCopyAt: oldest)
+        var next = GroupProgress(copied: index, copiedAt: time, oldestCopyAt: oldest)
         if !before.isWhole, before.mark.time > .zero {
             (next.gapFrom, next.gapUntil) = (before.mark.time, time)
         }

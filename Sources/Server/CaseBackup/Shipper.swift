@@ -70,7 +70,7 @@ package final class Shipper: Sendable {
                 for (leader, index) in leaders
                 where head[leader.group].isWhole && head[leader.group].copiedAt <= time {
                     head[leader.group].merge(
-                        GroupProgressRecord(mark: BackupMark(index: index, time: time))
+                        GroupProgress(mark: BackupMark(index: index, time: time))
                     )
                 }
                 return head
@@ -108,7 +108,7 @@ package final class Shipper: Sendable {
                     // the next entries. Continue from the latest index. A new full copy of the
                     // store will cover the gap.
                     progress.withLock {
-                        $0[leader.group].merge(GroupProgressRecord(base: last, shipped: last))
+                        $0[leader.group].merge(GroupProgress(base: last, shipped: last))
                     }
                     break
                 }
@@ -137,7 +137,7 @@ package final class Shipper: Sendable {
         try repository.put(segment, as: "entries/\(Repository.day(time))/\(time.rawValue)-\(node)")
         progress.withLock { head in
             for run in segment.runs {
-                head[GroupID(rawValue: run.group)].merge(GroupProgressRecord(shipped: run.last))
+                head[GroupID(rawValue: run.group)].merge(GroupProgress(shipped: run.last))
             }
         }
     }
