@@ -77,7 +77,7 @@ import Testing
                 check(own.path, is: home)
                 try await checkRefused(link, in: copy)
             }
-            // Somebody who has never written gets a link too.
+            // A person who has never written gets a link too.
             check(try await link(to: "somebody@kund.example", outbox), has: "/my/signin#")
         }
     }

@@ -22,7 +22,9 @@ actor Scheduler {
         defer {
             // The testing library's own durations include the wait.
             let seconds = start.duration(to: .now).components.seconds
-            if seconds > 0 { print("\(seconds) s: \(test.id.nameComponents.joined(separator: "/"))") }
+            if seconds > 0 {
+                print("\(seconds) s: \(test.id.nameComponents.joined(separator: "/"))")
+            }
             Task { await release(needed) }
         }
         try await Self.$isScheduled.withValue(true) {
@@ -53,6 +55,8 @@ private final class OwnThreads: TaskExecutor {
     func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)
         // A serial queue gets a thread even when all cores are busy. The global queue does not.
-        DispatchQueue(label: "test").async { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
+        DispatchQueue(label: "test").async {
+            job.runSynchronously(on: self.asUnownedTaskExecutor())
+        }
     }
 }

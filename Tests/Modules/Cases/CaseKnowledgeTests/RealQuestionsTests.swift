@@ -4,7 +4,10 @@ import TestTraits
 import Testing
 
 /// Measures the matcher on real customers' questions, and prints the results.
-@Suite(.short, .enabled(if: QuestionSet.folder != nil, "needs the folder that CASECLUSTER_SHARED names"))
+@Suite(
+    .short,
+    .enabled(if: QuestionSet.folder != nil, "needs the folder that CASECLUSTER_SHARED names")
+)
 struct RealQuestionsTests {
     @Test func aBankWithFiveQuestionsAnArticle() throws {
         #expect(try QuestionSet.bank(5).evaluate("bank, 5").percent(among: 3) >= 85)

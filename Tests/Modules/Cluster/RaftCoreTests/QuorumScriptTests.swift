@@ -5,7 +5,11 @@ import Testing
 @testable import RaftCore
 
 /// Goal: commit indexes and vote results match the scripts, for both simple and joint quorums.
-@Suite("Quorum scripts", .short, .enabled(if: OracleScripts.areThere, "needs the folder that CASECLUSTER_SHARED names"))
+@Suite(
+    "Quorum scripts",
+    .short,
+    .enabled(if: OracleScripts.areThere, "needs the folder that CASECLUSTER_SHARED names")
+)
 struct QuorumScriptTests {
     @Test(arguments: OracleScripts.names("quorum"))
     func script(name: String) throws {
