@@ -39,6 +39,8 @@ enum PageToken {
                 word = word << 6 | UInt32(value)
             }
             word <<= 6 * UInt32(4 - chunk.count)
+            // The last character's spare bits must be zero, so that a token has only one spelling.
+            guard word.trailingZeroBitCount >= 8 * (4 - chunk.count) else { return nil }
             for position in 0..<chunk.count - 1 {
                 bytes.append(UInt8(truncatingIfNeeded: word >> UInt32(16 - 8 * position)))
             }
