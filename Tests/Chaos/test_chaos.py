@@ -3,7 +3,8 @@ import pytest
 
 from cluster import BIN, SEED, run_script
 
-pytestmark = pytest.mark.timeout(1_200)
+# One at a time, because each keeps the cores busy.
+pytestmark = [pytest.mark.timeout(1_500), pytest.mark.xdist_group("chaos")]
 
 
 def test_the_guarantees_hold_in_the_named_plans():
