@@ -174,7 +174,7 @@ struct Dispatcher: Sendable {
     /// Handles a node's presence report.
     mutating func receive(_ report: PresenceReport, _ attempts: inout UInt64) -> [CoordinatorEffect]
     {
-        presence.receive(report, at: now)
+        presence.receive(report, state, at: now)
         return work(&attempts)
     }
 

@@ -33,12 +33,12 @@ package struct PresenceBook: Sendable {
     mutating func begin(at now: Timestamp) { beganAt = beganAt ?? now }
 
     /// Applies a node's presence report.
-    mutating func receive(_ report: PresenceReport, at now: Timestamp) {
+    mutating func receive(_ report: PresenceReport, _ state: SystemState, at now: Timestamp) {
         let node = report.node
         if report.isWhole {
             let silence = now - (reportedAt[node] ?? now)
             let isLong = silence.milliseconds > 3 * times.report.milliseconds
-            if isLong || report.age <= silence { forgiveOutage(of: node, at: now) }
+            if isLong || report.age <= silence { forgiveOutage(of: node, state, at: now) }
             reportedAt[node] = now
             // Treat a person's web UI on this node as closed unless the report lists it as open.
             // Waiting for a "closed" report would not work, because a restarted node has forgotten
@@ -51,8 +51,10 @@ package struct PresenceBook: Sendable {
 
     /// Handles a node's return from an outage, in which it may have lost records of user activity.
     /// Restarts the activity and typing timeouts of everyone who was present when the outage began.
-    private mutating func forgiveOutage(of node: NodeID, at now: Timestamp) {
+    private mutating func forgiveOutage(of node: NodeID, _ state: SystemState, at now: Timestamp) {
         for (id, person) in people where person.node == node {
+            let said = state.presenceRecord(of: id)
+            if let said, said.presence == .offline, said.since >= person.activeAt { continue }
             let then = time(of: person, now)
             guard person.activeAt + times.quiet > then else { continue }
             people[id]?.activeAt = now

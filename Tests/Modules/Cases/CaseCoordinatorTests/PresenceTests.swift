@@ -47,7 +47,7 @@ import Testing
                 age: now - beganAt[node],
                 people: people
             )
-            book.receive(report, at: now)
+            book.receive(report, cluster.state, at: now)
         }
 
         /// Restarts a node, which loses its presence log.
@@ -74,6 +74,18 @@ import Testing
         }
 
         var isTyping: Bool { book.isTyping(Self.eva, on: Self.id, cluster.state, at: now) }
+    }
+
+    @Test func anOfflineAgentStaysOfflineWhenTheirNodeReturns() {
+        var centre = Centre()
+        centre.act()
+        centre.wait(10)
+        centre.say(.offline)
+        centre.isDown = [0]
+        centre.wait(30)
+        centre.restart(0)
+        centre.wait(5)
+        #expect(!centre.isThere())
     }
 
     @Test func agentIsAbsentAfterTenIdleMinutes() {
