@@ -31,10 +31,11 @@ final class LocalChannel: RPCChannel {
         var running = 0
         var waiting = CircularBuffer<LocalOutcome<Void>>()
         var isShutDown = false
+        /// Each stream ends when the last running handler has finished.
+        var shutdowns: [AsyncStream<Void>.Continuation] = []
     }
 
     private static let ownAddress = HostAddress("127.0.0.1")
-    private static let shutdownPause = Duration.milliseconds(10)
 
     private let calls: LocalCalls
     private let waitingMax: Int
@@ -62,11 +63,15 @@ final class LocalChannel: RPCChannel {
     }
 
     func shutdown(within time: TimeAmount) async {
-        let end = NIODeadline.now() + time
-        state.withLock { $0.isShutDown = true }
-        while state.withLock({ $0.running }) > 0, NIODeadline.now() < end {
-            do { try await Task.sleep(for: Self.shutdownPause) } catch { return }
+        let (wait, end) = AsyncStream<Void>.makeStream()
+        state.withLock { state in
+            state.isShutDown = true
+            if state.running == 0 { end.finish() } else { state.shutdowns.append(end) }
         }
+        let loop = MultiThreadedEventLoopGroup.singleton.next()
+        let timer = loop.scheduleTask(in: time) { end.finish() }
+        defer { timer.cancel() }
+        for await _ in wait {}
     }
 
     private func withCall<Value>(
@@ -117,6 +122,7 @@ final class LocalChannel: RPCChannel {
         while true {
             let next = state.withLock { state in
                 if state.waiting.isEmpty { state.running -= 1 }
+                while state.running == 0, let end = state.shutdowns.popLast() { end.finish() }
                 return state.waiting.popFirst()
             }
             if next?.set(.success(())) ?? true { return }

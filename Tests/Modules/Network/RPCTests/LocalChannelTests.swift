@@ -58,6 +58,23 @@ struct LocalChannelTests {
         #expect(await code(channel, request("Echo")) == .cancelled)
     }
 
+    @Test func shutdownWaitsForTheLastCallOrItsTimeLimit() async {
+        let channel = calls.channel()
+        let call = Task { await code(channel, request("Hold")) }
+        let handler = await held.first { $0.first }
+        await channel.shutdown(within: .milliseconds(1))
+        let isAnswered = Locked(false)
+        let shutdown = Task {
+            await channel.shutdown(within: .hours(1))
+            return isAnswered.value
+        }
+        #expect(await code(channel, request("Echo")) == .cancelled)
+        isAnswered.withLock { $0 = true }
+        handler.complete([])
+        #expect(await shutdown.value)
+        #expect(await call.value == .ok)
+    }
+
     @Test func aDeadlineEndsACallAndAStream() async {
         let (channel, time) = (calls.channel(), TimeAmount.milliseconds(30))
         #expect(await code(channel, request("Hold", within: time)) == .deadlineExceeded)
