@@ -56,6 +56,18 @@ import Testing
         try await until("the reply arrives") { stream.text.contains("Plug it in") }
     }
 
+    @Test func aChatsTokenIsNoSessionAtTheDesk() async throws {
+        try await withNode { node in
+            try await node.admin.directory.put(Widget.with { $0.name = "shop" })
+            let (chat, stranger) = (try await node.beginChat("My lamp is dark"), Session(node))
+            for (path, signIn) in ["/my/\(chat.id)": "/my/signin", "/events": "/signin"] {
+                stranger.cookies["session"] = chat.visitor.token
+                try await stranger.visit(path)
+                check(stranger.path, is: signIn)
+            }
+        }
+    }
+
     /// `LocalChannelTests` shows that one channel can't use up another's share.
     @Test func staffStrangersAndThePhoneSystemCallThroughDifferentChannels() async throws {
         try await withNode { node in

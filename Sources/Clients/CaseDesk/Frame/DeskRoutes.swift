@@ -121,12 +121,17 @@ struct DeskRoutes: Sendable {
     }
 
     /// Asks the cluster which user the token belongs to, and marks the HTTP connection as a
-    /// customer or staff connection.
+    /// customer or staff connection. A chat's token is refused: anybody can get many of them, and
+    /// only the chat's routes charge them to their address and to the strangers' share.
     func identify(_ token: String) async throws -> Principal {
         try await HTTP1Connection.identify { (me: Principal) in
             .init(me.role == .requester ? .customer : .staff, name: ContactURI.quotaName(me.name))
         } _: {
-            try await client.directory.me(options: CaseCallOptions(token: token))
+            let me = try await client.directory.me(options: CaseCallOptions(token: token))
+            guard !me.name.hasPrefix("visitor:") else {
+                throw CaseClientError(code: .unauthenticated, kind: "", message: "a chat's token")
+            }
+            return me
         }
     }
 
