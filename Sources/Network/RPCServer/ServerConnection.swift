@@ -62,7 +62,6 @@ final class ServerConnection: HTTP2ConnectionDelegate {
     func connectionMade(_ connection: HTTP2Handler) {
         handle.handler = connection
         if handle.isDraining { connection.drain() }
-        guard router.hasGate else { return callerIsKnown(as: .staff) }
         connection.isAnonymous = true
     }
 
@@ -72,6 +71,8 @@ final class ServerConnection: HTTP2ConnectionDelegate {
             address: connection.remoteAddress,
             isEncrypted: isEncrypted
         )
+        // Without a gate, the TLS handshake is the only check.
+        if !router.hasGate { callerIsKnown(as: .staff) }
     }
 
     func streamOpened(

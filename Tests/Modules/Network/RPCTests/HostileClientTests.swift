@@ -4,6 +4,7 @@ import NIOCore
 import Primitives
 import RPC
 import RPCServer
+import TestSupport
 import TestTraits
 import Testing
 
@@ -353,6 +354,26 @@ struct HostileClientTests {
             )
             let answer = await known.next(RawFrame.data, stream: 3)
             #expect(answer?.payload.last == 3)
+            for peer in silent { peer.channel.close(promise: nil) }
+        }
+    }
+
+    @Test func connectionsWithoutAHandshakeDoNotEvictOneWithACertificate() async throws {
+        let table = ConnectionTable(descriptorsMax: 8)
+        var router = RPCRouter()
+        router.unary(Echo.unary) { $0.complete($0.message) }
+        try await Harness.run(.mutualTLS, router: router, server: { $0.connections = table }) {
+            harness in
+            _ = try await harness.client.unary(Echo.unary, [7])
+            let closed = Locked(0)
+            var silent: [RawPeer] = []
+            for _ in 0..<12 {
+                let peer = try await RawPeer.connect(to: harness)
+                peer.channel.closeFuture.whenComplete { _ in closed.withLock { $0 += 1 } }
+                silent.append(peer)
+            }
+            // Every eviction has hit a silent connection.
+            await closed.wait { $0 == 13 - table.connectionsMax }
             for peer in silent { peer.channel.close(promise: nil) }
         }
     }
