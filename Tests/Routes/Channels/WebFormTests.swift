@@ -100,7 +100,8 @@ import Testing
 
             try await centre.ctl("case take \(id)")
             try await centre.ctl("case comment \(id) 'Tighten the bulb.'")
-            try await outbox.email { $0.text.contains("Tighten the bulb.") }
+            let reply = try await outbox.email { $0.text.contains("Tighten the bulb.") }
+            check(reply.text, has: "ann@kund.example wrote:")
             // A typed address gets no acknowledgement.
             check(try outbox.emails().map(\.recipient), is: ["ann@kund.example"])
         }

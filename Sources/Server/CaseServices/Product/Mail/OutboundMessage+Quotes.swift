@@ -9,9 +9,16 @@ extension ForwardedMessage {
         let mail = entry.event.interaction
         func info(_ name: String) -> String? { mail?.info.first { $0.name == name }?.value }
         var (name, address) = (info("from-name") ?? "", info("from") ?? "")
-        if address.isEmpty, entry.role == .requester {
-            address = ContactURI.address(in: entry.by.rawValue) ?? ""
-            if entry.by == record.requester.principal {
+        var customer = entry.role == .requester ? entry.by : nil
+        // The chat and the form create a case in their own name, with the visitor's words.
+        if case .created(let new) = entry.event,
+            entry.by.rawValue.hasPrefix(IdempotencyScope.channelPrefix)
+        {
+            customer = new.requester.principal
+        }
+        if address.isEmpty, let customer {
+            address = ContactURI.address(in: customer.rawValue) ?? ""
+            if customer == record.requester.principal {
                 (name, address) = (record.requester.name, record.requester.address)
             }
         }
