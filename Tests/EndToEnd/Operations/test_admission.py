@@ -127,3 +127,4 @@ def test_a_disk_that_is_lost_again_during_its_replacement_is_replaced(peers):
     shutil.rmtree(disk)
     peers.start([3])
     until("the last successor has taken over", lambda: peers.voters() == {1, 2, 6})
+    assert "hostname mismatch" not in peers.log(3), "the predecessor's address is reported as a certificate's fault"

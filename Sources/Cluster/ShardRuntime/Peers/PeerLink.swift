@@ -167,7 +167,9 @@ package final class PeerLink: Sendable {
         case .end: fail("the peer ended the link", attempt)
         case .failed(let status):
             if status.code == PeerService.removedCode { onRemoved() }
-            fail("\(status)", attempt)
+            // A certificate names its node's id, so this is usual while a node is replaced.
+            let isOther = status.message.contains("hostname mismatch")
+            fail(isOther ? "another node answers at this address" : "\(status)", attempt)
         }
     }
 
