@@ -78,7 +78,7 @@ package struct NodeConfiguration: Equatable, Sendable {
     /// The default size of both the event loop pool and the SQLite thread pool: half the cores, at
     /// most eight. The two pools are about equally busy, and more threads would only add context
     /// switches.
-    static var threadsDefault: Int { min(8, max(1, System.coreCount / 2)) }
+    static let threadsDefault = min(8, max(1, System.coreCount / 2))
 
     /// Creates the default configuration.
     package init() {}
