@@ -146,7 +146,8 @@ def mailroom(cluster):
     cluster.work.chmod(0o755)  # Exim delivers as another user.
     for node in NODES:
         launch(cluster, node)
-    until("an admin token", lambda: list(cluster.work.glob("data-*/admin.token")), PATIENCE)
+    for node in NODES:
+        cluster.await_node(node)
     cluster.ctl("admin", "team", "add", "support")
     cluster.ctl("admin", "queue", "add", "support", "--team", "support", "--acknowledge", "--address", "support@example.com", "--signature", "Lampor AB")
     cluster.add("eva", "--role", "agent", "--team", "support")

@@ -77,6 +77,11 @@ import Testing
         try await node.ctl("case resolve \(ids[0]) Done.", as: sam)
         node.advance(by: .hours(5))
         try await node.ctl("case resolve \(ids[1]) Refunded.", as: sam)
+        // A missed target counts on the day on which its timer fires.
+        try await until("the third case is overdue") {
+            try await node.ctl("case history \(ids[2])", as: sam).having("field", "service-level")
+                .texts("to").contains("late")
+        }
         node.advance(by: .days(7))
     }
 }

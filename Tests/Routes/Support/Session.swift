@@ -338,6 +338,8 @@ final class Session {
             try await request(.get, address)
             return says(words, in: selector)
         }
+        // A page is made of several reads, and the change may have fallen between two of them.
+        try await request(.get, address)
     }
 
     private func says(_ words: String, in selector: String) -> Bool {
