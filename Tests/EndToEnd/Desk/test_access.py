@@ -5,7 +5,7 @@ import http.cookies
 import re
 import urllib.parse
 
-from cluster import DESK, NODES, until
+from cluster import CASENODE, DESK, NODES, until
 from mailsystem import PASSWORD, SERVERS, letter, text
 from stage import Node
 
@@ -118,3 +118,21 @@ def test_links_and_their_limits_hold_on_every_node(cluster, relay):
         cluster.stop(node)
     assert {name for name, _ in relay.mails} == {"eva", "ann", "stranger"}
     assert len(secrets(relay, "eva")) == len(secrets(relay, "ann")) == 3 and 0 < len(secrets(relay, "stranger")) <= 27
+
+
+def test_links_and_sessions_keep_their_lifetimes_over_a_restart(cluster):
+    def restart(days):
+        cluster.stop(1)
+        cluster.start([1], program=[*cluster.shifted(days), *CASENODE])
+
+    def invite(name):
+        cluster.ctl("admin", "agent", "add", name, nodes=[1])
+        return cluster.ctl("admin", "agent", "invite", name, "--without-email", nodes=[1])[0]["secret"]
+
+    cluster.start([1], "--shards", "1")
+    sam, sams, toms = Visitor(cluster), invite("sam"), invite("tom")
+    restart(days=6)
+    assert sam.opens(sams)
+    restart(days=29)
+    assert not Visitor(cluster).opens(toms)
+    assert sam.request("/desk/mine")[0] == 200

@@ -80,3 +80,21 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
     keys.press("Control+k")
     expect(page.locator("#palette")).to_be_visible()
     assert page.url.endswith("/board") and page.locator("#keys").is_hidden()
+
+
+def test_single_keys_escalate_a_case_and_resolve_a_thank_you(floor):
+    eva, node, keys = floor.eva, floor.node, floor.eva.page.keyboard
+    floor.open("She asks for the manager")
+    eva.key("e")
+    eva.page.locator("#do-escalate [name=reason]").fill("She insists.")
+    keys.press("Control+Enter")
+    eva.see("escalated", "#strip")
+
+    case, number = floor.open("Dark")
+    node.ctl("case", "resolve", case, "--message", "Change the fuse.", token=floor.tokens["eva"])
+    floor.mail("Re: Dark", answers=number, text="Thank you!")
+    eva.page.reload()
+    eva.see("Thank you!")
+    keys.press("y")
+    eva.see("resolved", "#strip")
+    assert floor.said(case) == ["Change the fuse.", "Thank you!"], "nothing was sent"

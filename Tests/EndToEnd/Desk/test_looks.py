@@ -65,7 +65,7 @@ def test_pages_are_accessible_and_show_local_times(node, browser, samples, pictu
     sam = Screen(browser, node.link("sam"), timezone_id="Asia/Tokyo", locale="en-GB")
     page = sam.page
 
-    def faults():
+    def faults(page=page):
         return [(fault["impact"], fault["id"], fault["nodes"][0]["html"][:100]) for fault in Axe().run(page).response["violations"]]
 
     # The line was sent at 12:03 UTC.
@@ -75,9 +75,10 @@ def test_pages_are_accessible_and_show_local_times(node, browser, samples, pictu
     expect(page.locator("[name=choices]")).to_be_hidden()
     page.locator("[name=kind]").select_option("choice")
     expect(page.locator("[name=choices]")).to_be_visible()
-    for path in ("new", "desk/waiting", "board", "settings/people"):
-        page.goto(f"{node.address}/{path}")
-        assert not [fault for fault in faults() if fault[0] in ("serious", "critical")], path
+    eva, admin = Screen(browser, node.link("eva")), Screen(browser, f"{node.address}/signin#{node.token}")
+    for screen, path in ((eva, "new"), (sam, "desk/waiting"), (sam, "board"), (admin, "settings/people")):
+        screen.page.goto(f"{node.address}/{path}")
+        assert not [fault for fault in faults(screen.page) if fault[0] in ("serious", "critical")], path
 
     until("the AI agent has answered", lambda: "Change the bulb" in page.goto(f"{node.address}/ai-agent").text())
     pictures(sam, "ai-agent")
