@@ -467,8 +467,9 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
 
 // The debug build's flags are here, so that the demo, `swift build` and `swift test` share one
 // build. A module is optimised, with its assertions on, only if the tests save more time than the
-// compiler spends. Debug information costs a fifth of the time, so it needs CASECLUSTER_DEBUG_INFO=1.
-let optimised: Set = ["DiskSimulator", "Mail", "Primitives"]
+// compiler spends: Mail, for one, would cost 90 s and save 55. Debug information costs a fifth of the
+// time, so it needs CASECLUSTER_DEBUG_INFO=1.
+let optimised: Set = ["DiskSimulator", "Primitives"]
 for target in package.targets where target.type != .system && target.type != .plugin {
     var flags =
         Context.environment["CASECLUSTER_DEBUG_INFO"] == "1" ? [] : ["-Xfrontend", "-gnone"]
