@@ -376,16 +376,18 @@ struct NaiveShard {
         retime(step.record, after: old)
         for (position, event) in step.events.enumerated() {
             guard let mail = event.outgoingMail?.mail else { continue }
-            deliveries += (0...mail.allCopies.count).map { copy in
+            let before: UInt64 = old?.entryCount ?? 0
+            let entry = before + UInt64(position) + 1
+            let isReply = command.actor.role.isStaff || command.action == .emailReplies
+            deliveries += (0...mail.allCopies.count).map { (copy: Int) in
                 Delivery(
                     caseID: id,
-                    entry: (old?.entryCount ?? 0) + UInt64(position) + 1,
+                    entry: entry,
                     copy: UInt32(copy),
                     nextAt: copy == 0 ? now : now + limits.copyDelay,
                     since: now,
                     tries: 0,
-                    isAwaited: copy == 0
-                        && (command.actor.role.isStaff || command.action == .emailReplies),
+                    isAwaited: copy == 0 && isReply,
                     problem: ""
                 )
             }

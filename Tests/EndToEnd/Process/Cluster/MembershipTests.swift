@@ -172,9 +172,8 @@ struct MembershipTests {
             let status = try await cluster.status(at: id)
             #expect(status.groups.map(\.voters) == map)
             let held = status.groups.filter(\.held).map(\.group)
-            #expect(
-                held == [0, 1, 2].filter { $0 == 0 || status.groups[Int($0)].voters.contains(id) }
-            )
+            let voted = status.groups.filter { $0.voters.contains(id) }.map(\.group)
+            #expect(held == voted)
             // Poll until the node has deleted the files of shards that it no longer holds.
             for group in status.groups.dropFirst() where !group.voters.contains(id) {
                 let store = try cluster.options(id).dataDirectory + "/store"

@@ -54,7 +54,9 @@ import Testing
         let (first, second) = (try await signIn(node, token), try await signIn(node, token))
         #expect(first.secret != second.secret && first.secret != token)
         let life = Double(first.expiresAtMs) / 1_000 - Date().timeIntervalSince1970
-        #expect((29 * 86_400.0...30 * 86_400.0 + 5).contains(life))
+        let month: Double = 30 * 86_400
+        let expected = (month - 86_400)...(month + 5)
+        #expect(expected.contains(life))
         try await signOut(node, first.secret)
         #expect(try await name(node, first.secret) == nil)
         #expect(try await name(node, second.secret) == "eva")
