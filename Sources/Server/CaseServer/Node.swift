@@ -92,6 +92,7 @@ package final class Node: Service, Sendable {
         clock: any MachineClock = OwnMachineClock(),
         logger: Logger
     ) async throws -> Node {
+        TLSContext.disableCleanupAtExit()
         var configuration = configuration
         if configuration.listenPort == 0 {
             configuration.listenPort = try await freePort(configuration.listenHost)

@@ -14,6 +14,12 @@ struct TLSMaterial: Equatable, Sendable {
 }
 
 extension TLSContext {
+    /// Keeps OpenSSL from freeing its locks in `exit`, where an event loop that is still closing a
+    /// connection would crash on them. It has an effect only before the process first uses OpenSSL.
+    package static func disableCleanupAtExit() {
+        OPENSSL_init_crypto(UInt64(OPENSSL_INIT_NO_ATEXIT), nil)
+    }
+
     /// The keys and certificates from one load of the PEM sources.
     ///
     /// `@unchecked Sendable`: the SSL_CTX is never modified after `init`, and OpenSSL locks its own

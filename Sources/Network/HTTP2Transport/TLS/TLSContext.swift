@@ -15,6 +15,7 @@ package final class TLSContext: Sendable {
     /// - Throws: `.file`, `.badCertificate` (also if the key does not match the certificate),
     ///   `.openSSL`.
     package init(_ configuration: TLSConfiguration) throws(TransportError) {
+        Self.disableCleanupAtExit()
         self.configuration = configuration
         role = configuration.role
         current = Mutex(try Loaded(configuration, TLSMaterial(configuration)))
