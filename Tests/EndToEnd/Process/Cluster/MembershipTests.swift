@@ -15,11 +15,12 @@ struct MembershipTests {
     /// The number of attempts per call. A client with three attempts must see no errors during a
     /// join.
     private static let attempts = 3
+    private static let workers = 32
 
-    private func load(_ cluster: LocalCluster, workers: Int = 32) async throws -> CommentLoad {
+    private func load(_ cluster: LocalCluster) async throws -> CommentLoad {
         let token = try await cluster.admin().add("load", .agent)
         let client = try cluster.client(token: token) { $0.retry.attemptsMax = Self.attempts }
-        return try await CommentLoad(client, workers: workers)
+        return try await CommentLoad(client, workers: Self.workers)
     }
 
     @Test func aNodeWithoutOptionsGrowsIntoACluster() async throws {
@@ -162,10 +163,10 @@ struct MembershipTests {
             of: 5,
             ["--shards", "2", "--log-segment-bytes", "262144"]
         )
-        // Few workers, because the test's own calls queue behind theirs, one after the other.
-        let load = try await load(cluster, workers: 4)
+        let load = try await load(cluster)
         await load.advance(by: 300)
         let map = try await cluster.status().groups.map(\.voters)
+        #expect(map.count == 3)
         #expect(map[0] == [1, 2, 3, 4, 5])
         #expect(map.dropFirst().allSatisfy { $0.count == 3 })
         for id in UInt64(1)...5 {

@@ -198,8 +198,7 @@ import Testing
     /// Caches fill at first, so growth is measured in several rounds.
     /// Only a leak causes growth in every round.
     @Test(.tags(.exclusive)) func nothingLeaks() throws {
-        // 2 kB, so that a leaked copy of the text is twice the limit below.
-        let padding = String(repeating: "All work and no play makes a long mail.\n", count: 50)
+        let padding = String(repeating: "All work and no play makes a long mail.\n", count: 200)
         let mails = Fixtures.awkward.map { $0 + Array(padding.utf8) }
         var growth: [Int] = []
         for _ in 0..<8 {
