@@ -8,7 +8,7 @@ import re
 
 from google.protobuf.descriptor_pb2 import FieldDescriptorProto as PB
 
-from protos import FILES, comments, module_of
+from protos import FILES, comments, module_of, option
 from swift_text import generated, source, write
 
 OFFERED = [file for file in FILES if file.package == "casecluster.v1" and module_of(file) == "CaseAPI" or file.name == "grpc/health.proto"]
@@ -26,6 +26,8 @@ INTRODUCTION = [
     "In the examples, `$DESK` is the address of the desk, such as `https://help.example.com`.",
     "A field may be spelled `caseId` or `case_id`. Responses leave out fields that are empty, 0 or false. Numbers of 64 bits are strings, "
     "times are milliseconds since 1970, and bytes are in base64.",
+    "Every text and list of a request has a limit. The limit of a text counts the bytes of its UTF-8, and its `maxLength` has the same number. "
+    "A time must lie in the years 1970 to 2199.",
     "An error has a status other than 200, a `code`, and a `message` that names the field. After 429, 503, 504 or no answer, "
     "send the request again with the same `idempotencyKey`: it takes effect once.",
 ]
@@ -104,8 +106,12 @@ def openapi():
         return {"content": {"application/json": {"schema": reference(short(name))}}}
 
     def schema(message, field, doc):
-        one = reference(type_of(field))
-        return ({"type": "array", "items": one} if field.label == PB.LABEL_REPEATED else one) | {"description": field_doc(message, field, doc)}
+        one, size, items = reference(type_of(field)), option(field, "max_size"), option(field, "max_items")
+        if size:
+            one = one | {"maxLength": size if field.type == PB.TYPE_STRING else (size + 2) // 3 * 4}
+        if field.label == PB.LABEL_REPEATED:
+            one = {"type": "array", "items": one} | ({"maxItems": items} if items else {})
+        return one | {"description": field_doc(message, field, doc)}
 
     text = SCALARS["string"]
     detail = {"type": "object", "properties": {"type": text, "value": text, "debug": reference("ErrorDetail")}}
@@ -144,13 +150,18 @@ def reference_page():
     def link(name):
         return name if name in SCALARS else f'<a href="#type-{name}">{name}</a>'
 
+    def kind(field):
+        size, items = option(field, "max_size"), option(field, "max_items")
+        start = f"list of up to {items:,} " if items else "list of " * (field.label == PB.LABEL_REPEATED)
+        return start + link(type_of(field)) + f", up to {size:,} bytes{' each' * bool(items)}" * bool(size)
+
     def members(name):
         if name in ENUMS:
             rows = [(value.name, "", doc) for value, doc in ENUMS[name][2]]
         else:
             message, _, fields = MESSAGES[name]
-            rows = [(f.json_name, "list of " * (f.label == PB.LABEL_REPEATED) + link(type_of(f)), field_doc(message, f, doc)) for f, doc in fields]
-        items = "".join(f"<dt><code>{key}</code> <small>{kind}</small></dt><dd>{prose(doc)}</dd>" for key, kind, doc in rows)
+            rows = [(f.json_name, kind(f), field_doc(message, f, doc)) for f, doc in fields]
+        items = "".join(f"<dt><code>{key}</code> <small>{shape}</small></dt><dd>{prose(doc)}</dd>" for key, shape, doc in rows)
         return f"<dl>{items}</dl>" if rows else "<p>No fields: <code>{}</code></p>"
 
     names = sorted(SERVICES, key=lambda name: (short(name) not in ("Cases", "Customers"), name))

@@ -7,7 +7,7 @@ import json
 import re
 import sys
 
-from protos import option
+from protos import OPTIONS, option
 from swift_text import block, camel, generated, listed, source, switch, write
 from swift_types import TYPES
 
@@ -31,11 +31,11 @@ class Argument:
         self.field, self.name, name, row = field, field.client_name, field.described.name, action.row
         self.path = literal(f"{action.member.described.name}.{name}")
         self.option = dict(pair.split("=") for pair in row.rename).get(name, name).replace("_", "-")
-        self.is_required, self.is_name = name in row.required, name in row.names
+        self.is_required = name in row.required
         self.is_asked = self.is_required or name in row.asked
         self.is_enumeration = field.described.type == field.described.TYPE_ENUM
         self.type, self.zero = (field.target.swift, "nil") if field.target else (field.element, field.scalar[1])
-        self.is_text = self.type == "String" and not self.is_name
+        self.is_text = self.type == "String" and option(field.described, "max_size") > OPTIONS.NAME
         self.default = "" if self.is_asked else f" = {self.zero}"
 
     @property
@@ -76,10 +76,11 @@ class Argument:
         value = f"body.{self.field.name}"
         if self.field.shape == "optional" and wanted.shape == "plain":
             value = f"Check.present({value}, {self.path})"
-        if self.type == "String":
-            limit = "CaseLimits.nameBytesMax" if self.is_name else "CaseLimits.textBytesMax"
-            value = f"Check.{'name' if self.is_required else 'length'}({value}, {self.path}, bytesMax: {limit})"
+        if self.type == "String" and self.is_required:
+            value = f"Check.required({value}, {self.path})"
         # A message may name a queue or a team, which must exist.
+        if self.type == "Int64":
+            return f"Timestamp(unlessZero: {value})"
         is_ready = wanted.element == self.type and (self.is_enumeration or not self.field.target)
         return value if is_ready else f"directory.resolve({value}, {self.path})"
 
@@ -94,7 +95,7 @@ class Action:
         self.text = next((a for name in TEXTS for a in self.arguments if a.name == name), None)
         self.function, *labels = re.findall(r"\w+", self.row.function) or [self.name]
         self.labels = labels + [a.name for a in self.arguments[len(labels):]]
-        unknown = {*self.row.required, *self.row.asked, *self.row.names} - {f.described.name for f in member.target.fields}
+        unknown = {*self.row.required, *self.row.asked} - {f.described.name for f in member.target.fields}
         if unknown or not self.row.group or not member.doc:
             sys.exit(f"{self.label}: " + (f"has no field {min(unknown)}" if unknown else "needs a comment and a group"))
 
@@ -161,7 +162,7 @@ class Action:
         values = ", ".join(w.label * (w is not model) + a.checked(w) for a, w in zip(self.arguments, wanted))
         if not values:
             return f"case .{self.name}: .{self.name}"
-        return f"case .{self.name}(let body): {'try ' * ('(' in values)}.{self.name}({f'.init({values})' if is_shared else values})"
+        return f"case .{self.name}(let body): {'try ' * ('Check.' in values or 'directory.' in values)}.{self.name}({f'.init({values})' if is_shared else values})"
 
 
 def sources():

@@ -2,11 +2,11 @@ import Primitives
 
 extension Article {
     /// The maximum length of an article's name, which is part of URLs.
-    public static let nameBytesMax = 100
+    public static let nameBytesMax = RequestLimits.articleNameBytesMax
     /// The maximum size of an article's text in bytes.
-    public static let textBytesMax = 16 << 10
+    public static let textBytesMax = RequestLimits.articleBytesMax
     /// The maximum size of one example question in bytes.
-    public static let questionBytesMax = 1_024
+    public static let questionBytesMax = RequestLimits.lineBytesMax
 
     /// The letters from U+00E0 to U+00FF without their accents.
     private static let unaccented = Array("aaaaaaaceeeeiiiidnooooo-ouuuuyty".unicodeScalars)

@@ -52,5 +52,5 @@ public struct QueueID: ByteName {
 extension Attachment {
     /// The maximum total size of the files attached to one message. Most mail servers reject larger
     /// emails.
-    public static let bytesMax = 25 << 20
+    public static let bytesMax = RequestLimits.fileBytesMax
 }

@@ -6,9 +6,9 @@ import Primitives
 package enum SystemLimits {
     /// The maximum size in bytes of a principal, team, queue or token id. It fits any mail address
     /// (254 bytes, RFC 5321) with its scheme.
-    package static let idBytesMax = 320
+    package static let idBytesMax = RequestLimits.nameBytesMax
     /// The maximum size of a display name in bytes.
-    package static let titleBytesMax = 256
+    package static let titleBytesMax = RequestLimits.displayNameBytesMax
     /// The maximum size of `host:port` in bytes. It fits a DNS name (255) and a port.
     package static let addressBytesMax = 261
     /// The maximum number of current and former members. Removed members stay on record so that
@@ -36,26 +36,15 @@ package enum SystemLimits {
     package static let teamsMax = 1_000
     /// The maximum number of queues. The list must stay manageable for users.
     package static let queuesMax = 1_000
-    /// The maximum number of teams per agent. The list is kept short because the permission check
-    /// of every read uses it.
-    package static let teamsPerPrincipalMax = 64
-    /// The maximum number of queues per AI agent. The list is kept short because the permission
-    /// check of every read uses it.
-    package static let queuesPerPrincipalMax = 64
-    /// The maximum number of skills that an agent has or a queue requires.
-    package static let skillsMax = 32
-    /// The maximum number of supervisors that a queue alerts when a case needs help. A typical
-    /// shift has fewer supervisors than this.
-    package static let helpersMax = 32
     /// The maximum number of verified mail addresses and phone numbers per requester. Every read of
     /// the requester's cases checks them.
-    package static let contactsMax = 16
+    package static let contactsMax = RequestLimits.contactsMax
     /// The maximum number of phones per agent or supervisor: desk, mobile, softphone and to spare.
     package static let staffPhonesMax = 8
     /// The maximum size of such a phone's number, extension or SIP name.
     package static let staffPhoneBytesMax = 96
     /// The maximum number of mail addresses, phone numbers and chat widgets routed to one queue.
-    package static let recipientsMax = 64
+    package static let recipientsMax = RequestLimits.recipientsMax
     /// The number of directory and settings changes kept in the audit chain. It allows ten per day
     /// for five years.
     package static let changesKept = 20_000
@@ -67,11 +56,7 @@ package enum SystemLimits {
     /// The maximum number of defined custom fields. A case holds twice as many, which leaves room for
     /// the keys of programs.
     package static let customFieldsMax = CaseLimits.fieldsMax / 2
-    /// The maximum length of a custom field's name, which people type in a search.
-    package static let fieldNameBytesMax = 64
-    /// The maximum number of a custom field's choices, and their bytes together. Every page with a
-    /// case has all of them.
-    package static let choicesMax = 200
+    /// The maximum size of a custom field's choices together. Every page with a case has them all.
     package static let choicesBytesMax = 4_096
     /// The highest position of a custom field.
     package static let fieldPositionMax: UInt32 = 1_000
@@ -80,22 +65,12 @@ package enum SystemLimits {
     /// The maximum number of webhooks. The coordinator reads every change once for each.
     package static let webhooksMax = 20
     /// The maximum length of a webhook's URL and of the CRM link, in bytes.
-    package static let urlBytesMax = 2_048
-    /// The maximum length of a widget's name, which is part of URLs.
-    package static let widgetNameBytesMax = 64
-    /// The maximum number of a widget's sites. All stand in one response header.
-    package static let sitesMax = 32
-    /// The maximum length of a widget's greeting, and of its privacy link.
-    package static let widgetTextBytesMax = 1_024
+    package static let urlBytesMax = RequestLimits.urlBytesMax
     /// The maximum size in bytes of a mailbox record or an OAuth provider record. It must fit a
     /// refresh token of up to 4 kB.
     package static let mailboxBytesMax = 16 << 10
     /// The maximum number of canned replies. Agents pick them from a list.
     package static let repliesMax = 500
-    /// The maximum size of a canned reply in bytes.
-    package static let replyBytesMax = 8_192
-    /// The maximum number of tags that a macro adds, and that it removes. Each is a command.
-    package static let macroTagsMax = 10
     /// The maximum number of one person's own views. All stand in the sidebar.
     package static let ownViewsMax = 20
     /// The maximum number of shared views.
@@ -107,29 +82,17 @@ package enum SystemLimits {
     /// The maximum size in bytes of an article's text and example questions together.
     package static let articleBytesMax = 2 * Article.textBytesMax
     /// The maximum number of an article's example questions.
-    package static let questionsMax = 1_000
+    package static let questionsMax = RequestLimits.questionsMax
     /// The number of an article's earlier versions that are kept, and of its earlier texts. They
     /// are only on disk.
     package static let articleVersionsKept: UInt64 = 20
-    /// The maximum size in bytes of a language code, such as `zh-Hant-HK`.
-    package static let languageBytesMax = 16
     /// The maximum size of a queue's signature in bytes.
-    package static let signatureBytesMax = 4_096
-    /// The maximum size in bytes of the text sent to customers who don't reply. Every shard stores
-    /// these texts for all queues.
-    package static let silenceWordsBytesMax = 1_024
+    package static let signatureBytesMax = RequestLimits.valueBytesMax
     /// The default time for which a case stays assigned to an absent agent while the customer waits
     /// for a reply.
     package static let absentTimeDefault = TimeSpan.seconds(1_800)
-    /// The maximum number of service levels per queue: three kinds of target, each with one value
-    /// per priority and one default.
-    package static let serviceLevelsMax = 15
     /// The allowed range of a service level's target time.
     package static let slaTargetBounds = TimeSpan.seconds(1)...TimeSpan.days(90)
-    /// The maximum number of holidays per queue.
-    package static let holidaysMax = 200
-    /// The maximum size in bytes of the text that defines a queue's opening hours.
-    package static let hoursBytesMax = 1_024
     /// The maximum number of opening periods per day.
     package static let openingsMax = 8
     /// The default limit of an agent's assigned and open cases. It is more than a person can
@@ -162,9 +125,6 @@ package enum SystemLimits {
     /// An admin token can be invalidated only if another admin token stays valid for at least this
     /// long. Otherwise all admins could soon be locked out.
     package static let adminTokenLifeMin = TimeSpan.days(1)
-    /// The maximum size of an idempotency key in bytes. It fits the longest legal Message-ID line
-    /// (998 bytes, RFC 5322).
-    package static let keyBytesMax = 1_000
     /// The maximum size of an RPC method name in bytes.
     package static let methodBytesMax = 128
     /// The maximum number of results stored under idempotency keys, enough for one command per
@@ -176,9 +136,6 @@ package enum SystemLimits {
     package static let resultsDroppedPerCommandMax = 16
     /// The number of nightly runs kept on record (two months of daily runs).
     package static let nightsKept = 64
-    /// The maximum number of settings in one command. It is several times the number of existing
-    /// settings.
-    package static let settingsPerCommandMax = 64
     /// The maximum number of shard placements in one command, enough for all shards.
     package static let placementsPerCommandMax = 1_024
 }

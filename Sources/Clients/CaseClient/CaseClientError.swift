@@ -23,6 +23,9 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
     public var message: String
     /// The case's current version, for a `staleVersion` error.
     public var currentVersion: UInt64?
+    /// The limit that `field` exceeds in the request: bytes for `tooLong`, items for `tooMany`, and
+    /// the last year of a time for `invalidRequest`.
+    public var limit: Int?
     /// True if the command may have taken effect, or still may.
     public var outcomeUnknown: Bool
     /// True if a rule refused the command. The refusal is committed and stored, so every retry gets
@@ -44,6 +47,7 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
         field: String = "",
         message: String,
         currentVersion: UInt64? = nil,
+        limit: Int? = nil,
         outcomeUnknown: Bool = false,
         refused: Bool = false,
         idempotencyKey: String? = nil,
@@ -56,6 +60,7 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
         self.field = field
         self.message = message
         self.currentVersion = currentVersion
+        self.limit = limit
         self.outcomeUnknown = outcomeUnknown
         self.refused = refused
         self.idempotencyKey = idempotencyKey
@@ -152,6 +157,7 @@ extension CaseClientError {
             field: detail?.field ?? "",
             message: status.message,
             currentVersion: detail.flatMap { $0.currentVersion == 0 ? nil : $0.currentVersion },
+            limit: detail.flatMap { $0.limit == 0 ? nil : Int($0.limit) },
             outcomeUnknown: detail?.outcomeUnknown ?? false,
             refused: detail?.refused ?? false,
             retryAfter: pause.flatMap { $0 > 0 ? .milliseconds($0) : nil },

@@ -33,31 +33,39 @@ package struct MessageReply<Response: CallMessage>: Sendable {
 }
 
 extension CallMessage {
-    /// Decodes a request. An unknown field is refused, because a newer client would assume that it
-    /// had taken effect.
-    /// - Throws: the status that `refusal` makes of the field's name and its problem.
-    package init(
-        request bytes: [UInt8],
-        refusal: RPCRouter.Refusal = RPCRouter.plainRefusal
-    ) throws(RPCStatus) {
+    /// Decodes a request and checks its limits. Every request passes here before its handler, over
+    /// gRPC, as JSON and in process. An unknown field is refused, because a newer client would
+    /// assume that it had taken effect.
+    package init(checking bytes: [UInt8]) throws(RequestFault) {
         do {
             try self.init(decoding: bytes, from: .request)
         } catch {
             let advice = error.isUnknown ? ": correct it, or upgrade the cluster" : ""
             guard error.path.isEmpty else {
-                throw refusal(error.path, error.problem + advice)
+                throw RequestFault(error.path, error.problem + advice)
             }
-            throw refusal("request", "is not a \(Self.self): \(error.problem)\(advice)")
+            throw RequestFault("request", "is not a \(Self.self): \(error.problem)\(advice)")
         }
+        try checkLimits()
+    }
+
+    /// Like `init(checking:)`, but throws the status that `refusal` makes of the fault.
+    package init(
+        request bytes: [UInt8],
+        refusal: RPCRouter.Refusal = RPCRouter.plainRefusal
+    ) throws(RPCStatus) {
+        do { try self.init(checking: bytes) } catch { throw refusal(error) }
     }
 }
 
 extension RPCRouter {
-    /// Makes the status for a request that can't be decoded.
-    package typealias Refusal = @Sendable (_ field: String, _ problem: String) -> RPCStatus
+    /// Makes the status for a request that can't be decoded, or that exceeds a limit.
+    package typealias Refusal = @Sendable (RequestFault) -> RPCStatus
 
     /// INVALID_ARGUMENT, without details in a trailer.
-    package static let plainRefusal: Refusal = { RPCStatus(.invalidArgument, "\($0): \($1)") }
+    package static let plainRefusal: Refusal = {
+        RPCStatus(.invalidArgument, "\($0.field): \($0.problem)")
+    }
 
     /// The largest request that is decoded on the event loop, which takes up to 4 ms. Larger
     /// requests are decoded on a thread pool, so that they do not delay the loop's other calls.

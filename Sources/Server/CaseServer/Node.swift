@@ -217,7 +217,7 @@ package final class Node: Service, Sendable {
         )
         let coordinator = coordinator
         network?.routes.forward(to: coordinator)
-        var router = RPCRouter(refusal: RPCStatus.invalid)
+        var router = RPCRouter(refusal: { RPCStatus(WireError($0)) })
         features = Features(
             context,
             router: &router,

@@ -37,6 +37,9 @@ public protocol ProtoMessage: ProtoValue {
     /// The names of the fields by number, in the order of their declaration. Only the messages that
     /// clients see have names, for use in errors.
     static var fieldNames: KeyValuePairs<UInt64, String> { get }
+    /// Throws for the first field that exceeds the limit which its `.proto` declares. Only the
+    /// messages of clients' requests have limits.
+    func checkLimits() throws(RequestFault)
 }
 
 /// A request or response that is never stored. Any of its fields may be missing.
@@ -92,6 +95,7 @@ extension ProtoMessage {
     @inlinable public var versionNeeded: ClusterVersion { .first }
     @inlinable public var brokenInvariant: String? { nil }
     @inlinable public static var fieldNames: KeyValuePairs<UInt64, String> { [:] }
+    @inlinable public func checkLimits() throws(RequestFault) {}
 
     @inlinable public func write(to writer: inout ProtoWriter) {
         let end = writer.count

@@ -290,9 +290,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// Change a case's fields; the others keep their values.
         case update(UpdateAction)
         /// Add a tag.
-        case addTag(TextAction)
+        case addTag(TagAction)
         /// Remove a tag.
-        case removeTag(TextAction)
+        case removeTag(TagAction)
         /// Link a case to another one.
         case link(CaseLink)
         /// Set the role of another sender in a case.
@@ -725,6 +725,24 @@ public struct TakeAction: Hashable, Sendable, CallMessage {
 /// An action with a text argument.
 public struct TextAction: Hashable, Sendable, CallMessage {
     /// The text.
+    public var text: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text"] }
+}
+
+/// An action on one tag.
+public struct TagAction: Hashable, Sendable, CallMessage {
+    /// The tag.
     public var text: String = ""
 
     public init() {}

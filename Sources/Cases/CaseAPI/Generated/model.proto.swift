@@ -2273,10 +2273,14 @@ public struct ErrorDetail: Hashable, Sendable, CallMessage {
     public var leader: String = ""
     /// The suggested delay before a retry, in milliseconds. 0 if there is no suggestion.
     public var retryAfterMs: UInt32 = 0
+    /// The limit that `field` exceeds in the request: bytes if `kind` is too-long, items if it is
+    /// too-many, and the last year of a time if it is invalid-request. 0 for other errors.
+    public var limit: UInt32 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(20, self.limit)
         writer.plain(7, self.retryAfterMs)
         writer.plain(6, self.leader)
         writer.plain(5, self.refused)
@@ -2294,7 +2298,8 @@ public struct ErrorDetail: Hashable, Sendable, CallMessage {
         self.refused = try reader.plain(5)
         self.leader = try reader.plain(6)
         self.retryAfterMs = try reader.plain(7)
+        self.limit = try reader.plain(20)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "field", 3: "current_version", 4: "outcome_unknown", 5: "refused", 6: "leader", 7: "retry_after_ms"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "field", 3: "current_version", 4: "outcome_unknown", 5: "refused", 6: "leader", 7: "retry_after_ms", 20: "limit"] }
 }

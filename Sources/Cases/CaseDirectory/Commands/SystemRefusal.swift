@@ -31,3 +31,12 @@ extension SystemRefusal: CustomStringConvertible {
         }
     }
 }
+
+extension SystemResult {
+    /// The result as it is stored under its key. Only `notFound` repeats the caller's input; the
+    /// other refusals name entries of the directory.
+    var withoutInput: SystemResult {
+        guard case .refused(.notFound(let field, _)) = self else { return self }
+        return .refused(.notFound(field: field, id: ""))
+    }
+}

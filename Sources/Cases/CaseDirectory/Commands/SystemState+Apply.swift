@@ -52,7 +52,7 @@ extension SystemState {
                     digest: digest,
                     requestHash: scope.requestHash,
                     at: meta.now,
-                    result: result
+                    result: result.withoutInput
                 )
             )
         )
@@ -64,9 +64,6 @@ extension SystemState {
     private func refusal(of scope: IdempotencyScope, by principal: PrincipalID?) -> SystemRefusal? {
         guard let principal, TextKey(principal.rawValue) == TextKey(scope.principal.rawValue) else {
             return .invalid(field: "principal", reason: "is not the one whose key it is")
-        }
-        guard scope.key.utf8.count <= SystemLimits.keyBytesMax else {
-            return .tooLong(field: "idempotency key", limit: UInt32(SystemLimits.keyBytesMax))
         }
         guard scope.method.utf8.count <= SystemLimits.methodBytesMax else {
             return .tooLong(field: "method", limit: UInt32(SystemLimits.methodBytesMax))

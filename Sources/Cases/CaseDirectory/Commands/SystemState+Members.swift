@@ -352,9 +352,6 @@ extension SystemState {
     // MARK: Settings
 
     mutating func set(_ pairs: [NamedValue]) throws(SystemRefusal) -> String {
-        guard pairs.count <= SystemLimits.settingsPerCommandMax else {
-            throw .tooMany(field: "settings", limit: UInt32(SystemLimits.settingsPerCommandMax))
-        }
         var changed = settings
         for pair in pairs { try changed.set(pair.name, to: pair.value) }
         guard queue(changed.defaultQueue) != nil else {

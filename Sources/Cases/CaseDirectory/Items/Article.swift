@@ -26,7 +26,6 @@ extension ArticleRecord: DirectoryItem {
     }
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
-        try Validation.size(name.utf8, max: Article.nameBytesMax, field: "article.name")
         guard Article.isName(name) else {
             throw .invalid(field: "article.name", reason: "takes a to z, digits, - and _")
         }
@@ -34,7 +33,6 @@ extension ArticleRecord: DirectoryItem {
         guard !title.isEmpty else { throw .invalid(field: "article.title", reason: "is empty") }
         try IDText.checkTitle(title, field: "article.title")
         text = Self.plainLines(text)
-        try Validation.size(text.utf8, max: Article.textBytesMax, field: "article.text")
         try validateLanguage()
         try validateQuestions()
         guard !isAutomatic || isPublic && !text.isEmpty else {
@@ -48,8 +46,7 @@ extension ArticleRecord: DirectoryItem {
     private func validateLanguage() throws(SystemRefusal) {
         let parts = language.utf8.split(separator: 0x2D, omittingEmptySubsequences: false)
         let isCode =
-            language.utf8.count <= SystemLimits.languageBytesMax
-            && (2...3).contains(parts[0].count) && parts[0].allSatisfy { $0 >= 0x61 }
+            (2...3).contains(parts[0].count) && parts[0].allSatisfy { $0 >= 0x61 }
             && parts.allSatisfy { part in
                 !part.isEmpty
                     && part.allSatisfy {
@@ -68,9 +65,6 @@ extension ArticleRecord: DirectoryItem {
             !$0.isEmpty && seen.insert(TextKey($0)).inserted
         }
         try Validation.count(questions.count, max: SystemLimits.questionsMax, field: field)
-        for question in questions {
-            try Validation.size(question.utf8, max: Article.questionBytesMax, field: field)
-        }
         let bytes = questions.reduce(text.utf8.count) { $0 + $1.utf8.count }
         guard bytes <= SystemLimits.articleBytesMax else {
             throw .tooLong(field: field, limit: UInt32(SystemLimits.articleBytesMax))

@@ -20,7 +20,6 @@ extension CannedReply: DirectoryItem {
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         guard !name.isEmpty else { throw .invalid(field: "reply.name", reason: "is empty") }
         try IDText.checkTitle(name, field: "reply.name")
-        try Validation.size(text.utf8, max: SystemLimits.replyBytesMax, field: "reply.text")
         if let steps { self.steps = try validated(steps, in: state) }
     }
 
@@ -65,10 +64,8 @@ extension CannedReply: DirectoryItem {
     }
 
     private static func tags(_ tags: [String], field: String) throws(SystemRefusal) -> [String] {
-        try Validation.count(tags.count, max: SystemLimits.macroTagsMax, field: field)
         for tag in tags {
             guard !tag.isBlank else { throw .invalid(field: field, reason: "has an empty tag") }
-            try Validation.size(tag.utf8, max: CaseLimits.nameBytesMax, field: field)
             try IDText.checkTitle(tag, field: field)
         }
         return tags.sortedOnce

@@ -43,7 +43,6 @@ extension CustomFieldRecord: DirectoryItem {
     }
 
     private func validateName() throws(SystemRefusal) {
-        try Validation.size(name.utf8, max: SystemLimits.fieldNameBytesMax, field: "field.name")
         let lowered = name.utf8.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
         guard !name.isEmpty,
             lowered.allSatisfy("abcdefghijklmnopqrstuvwxyz0123456789-_".utf8.contains)
@@ -59,7 +58,6 @@ extension CustomFieldRecord: DirectoryItem {
             let reason = choices.isEmpty ? "needs at least one" : "are only for the kind choice"
             throw .invalid(field: field, reason: reason)
         }
-        try Validation.count(choices.count, max: SystemLimits.choicesMax, field: field)
         let bytes = choices.flatMap(\.utf8)
         try Validation.size(bytes, max: SystemLimits.choicesBytesMax, field: field)
         for choice in choices {

@@ -33,12 +33,6 @@ extension DirectoryEntry: DirectoryItem {
         ] where !isAllowed {
             throw .invalid(field: field, reason: "does not go with the role \(role)")
         }
-        guard language.utf8.count <= SystemLimits.languageBytesMax else {
-            throw .tooLong(
-                field: "principal.language",
-                limit: UInt32(SystemLimits.languageBytesMax)
-            )
-        }
         guard caseMaximum <= SystemLimits.caseMaximumMax else {
             throw .invalid(
                 field: "principal.case_maximum",
@@ -48,13 +42,11 @@ extension DirectoryEntry: DirectoryItem {
         teams = try state.references(
             teams.map(\.rawValue),
             to: TeamRecord.self,
-            max: SystemLimits.teamsPerPrincipalMax,
             field: "principal.teams"
         ).map { TeamID($0) }
         queues = try state.references(
             queues.map(\.rawValue),
             to: WorkQueue.self,
-            max: SystemLimits.queuesPerPrincipalMax,
             field: "principal.queues"
         ).map { QueueID($0) }
         skills = try Validation.skills(skills, field: "principal.skills")

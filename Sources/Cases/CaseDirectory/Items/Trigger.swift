@@ -23,11 +23,6 @@ extension Trigger: DirectoryItem {
         headerValue: "YES",
         trash: true
     )
-    /// The number of items in one condition.
-    static let alternativesMax = 100
-    static let phraseBytesMax = 100
-    /// The number of tags, and of fields, that one trigger sets.
-    static let valuesMax = 10
     /// The encoded size of one trigger. It lets the whole list fit into one response.
     static let bytesMax = 8_192
 
@@ -44,20 +39,14 @@ extension Trigger: DirectoryItem {
         to = try Self.parties(to, field: "trigger.to")
         channels = CaseChannel.allCases.filter(channels.contains)
         for (field, texts) in [("trigger.words", words), ("trigger.companies", companies)] {
-            try Validation.count(texts.count, max: Self.alternativesMax, field: field)
             for text in texts { try Self.checkText(text, field: field) }
         }
-        for phrase in words {
-            try Validation.size(phrase.utf8, max: Self.phraseBytesMax, field: "trigger.words")
-        }
-        try Validation.size(header.utf8, max: Self.phraseBytesMax, field: "trigger.header")
         guard header.utf8.allSatisfy({ (0x21...0x7E).contains($0) && $0 != 0x3A }) else {
             throw .invalid(field: "trigger.header", reason: "takes a name such as X-Spam-Flag")
         }
         if !headerValue.isEmpty {
             let field = "trigger.header_value"
             try Self.checkText(headerValue, field: field)
-            try Validation.size(headerValue.utf8, max: Self.phraseBytesMax, field: field)
             guard !header.isEmpty else {
                 throw .invalid(field: "trigger.header", reason: "is required with a value")
             }
@@ -74,13 +63,11 @@ extension Trigger: DirectoryItem {
         guard queue.isEmpty || state.queue(QueueID(queue)) != nil else {
             throw .notFound(field: "trigger.queue", id: queue)
         }
-        try Validation.count(tags.count, max: Self.valuesMax, field: "trigger.tags")
         for tag in tags { try Self.checkText(tag, field: "trigger.tags") }
         tags = tags.sortedOnce
         let names = try state.references(
             fields.map(\.name),
             to: CustomFieldRecord.self,
-            max: Self.valuesMax,
             field: "trigger.fields"
         )
         guard names.count == fields.count else {
@@ -110,8 +97,7 @@ extension Trigger: DirectoryItem {
     /// Returns addresses, domains, numbers and widgets in the spelling of `TriggerFacts`.
     private static func parties(_ texts: [String], field: String) throws(SystemRefusal) -> [String]
     {
-        try Validation.count(texts.count, max: alternativesMax, field: field)
-        return try texts.map { text throws(SystemRefusal) in
+        try texts.map { text throws(SystemRefusal) in
             // A wildcard is a valid part of an address, but would never match what its author means.
             if !text.utf8.contains(0x2A), let uri = ContactURI.normalized(text) {
                 return TriggerFacts.party(uri)

@@ -35,7 +35,6 @@ enum Validation {
 
     /// Returns the skills, sorted and unique.
     static func skills(_ skills: [String], field: String) throws(SystemRefusal) -> [String] {
-        try count(skills.count, max: SystemLimits.skillsMax, field: field)
         for skill in skills { try IDText.check(skill, field: field) }
         return skills.sortedOnce
     }
@@ -46,10 +45,8 @@ extension SystemState {
     func references(
         _ names: [String],
         to type: (some DirectoryItem).Type,
-        max limit: Int,
         field: String
     ) throws(SystemRefusal) -> [String] {
-        try Validation.count(names.count, max: limit, field: field)
         for name in names where item(type, named: name) == nil {
             throw .notFound(field: field, id: name)
         }

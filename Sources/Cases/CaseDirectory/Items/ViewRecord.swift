@@ -22,7 +22,6 @@ extension ViewRecord: DirectoryItem {
         guard !view.name.isBlank else { throw .invalid(field: "view.name", reason: "is empty") }
         try IDText.checkTitle(view.name, field: "view.name")
         try IDText.checkTitle(view.words, field: "view.words")
-        try Validation.size(view.tag.utf8, max: CaseLimits.nameBytesMax, field: "view.tag")
         guard !view.statuses.contains(.deleted) else {
             throw .invalid(field: "view.statuses", reason: "can't include the trash")
         }

@@ -24,7 +24,6 @@ extension WebhookRecord: DirectoryItem {
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         guard !name.isEmpty else { throw .invalid(field: "webhook.name", reason: "is required") }
         try IDText.checkTitle(name, field: "webhook.name")
-        try Validation.size(url.utf8, max: SystemLimits.urlBytesMax, field: "webhook.url")
         guard WebAddress(url) != nil else {
             throw .invalid(
                 field: "webhook.url",

@@ -22,7 +22,6 @@ extension WidgetRecord: DirectoryItem {
 
     // Pages and response headers repeat these values, so each allows only the characters it needs.
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
-        try Validation.size(name.utf8, max: SystemLimits.widgetNameBytesMax, field: "widget.name")
         guard !name.isEmpty, name.utf8.allSatisfy({ $0.isOfHostLabel || $0 == UInt8(ascii: "_") })
         else {
             throw .invalid(field: "widget.name", reason: "takes a to z, digits, - and _")
@@ -31,15 +30,11 @@ extension WidgetRecord: DirectoryItem {
         guard state.queue(queue) != nil else {
             throw .notFound(field: "widget.queue", id: queue.rawValue)
         }
-        try Validation.count(sites.count, max: SystemLimits.sitesMax, field: "widget.sites")
         sites = try sites.map(Self.origin).sortedOnce
         colour = colour.isEmpty ? Self.usualColour : Self.lowercased(colour)
         guard colour.utf8.count == 7, colour.utf8.first == UInt8(ascii: "#"),
             colour.utf8.dropFirst().allSatisfy("0123456789abcdef".utf8.contains)
         else { throw .invalid(field: "widget.colour", reason: "takes a colour such as #2257c4") }
-        let bytesMax = SystemLimits.widgetTextBytesMax
-        try Validation.size(greeting.utf8, max: bytesMax, field: "widget.greeting")
-        try Validation.size(privacyLink.utf8, max: bytesMax, field: "widget.privacy_link")
         guard privacyLink.isEmpty || Self.isWebAddress(privacyLink) else {
             throw .invalid(field: "widget.privacy_link", reason: "takes a link with https://")
         }

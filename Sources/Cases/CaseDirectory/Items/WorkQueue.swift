@@ -30,25 +30,13 @@ extension WorkQueue: DirectoryItem {
             try state.checkIsNotStaffEmail(recipient, field: "queue.recipients")
         }
         requiredSkills = try Validation.skills(requiredSkills, field: "queue.required_skills")
-        try Validation.size(
-            signature.utf8,
-            max: SystemLimits.signatureBytesMax,
-            field: "queue.signature"
-        )
         guard SystemLimits.offerTimeBounds.contains(offerTime) else {
             throw .invalid(field: "queue.offer_time", reason: "takes 5s to 7d")
         }
         try check(absentTime, field: "queue.absent_time")
-        try Validation.count(
-            service.levels.count,
-            max: SystemLimits.serviceLevelsMax,
-            field: "queue.service_levels"
-        )
-        let (rule, bytesMax) = (service.noReply, SystemLimits.silenceWordsBytesMax)
-        try Validation.size(rule.reminder.utf8, max: bytesMax, field: "queue.reminder")
+        let rule = service.noReply
         try check(rule.remindsAfter ?? rule.endsAfter, field: "queue.remind_after")
         try check(rule.endsAfter, field: "queue.silence_after")
-        try Validation.count(helpers.count, max: SystemLimits.helpersMax, field: "queue.helpers")
         for id in helpers where state.principal(id)?.role != .supervisor {
             guard state.principal(id) != nil else {
                 throw .notFound(field: "queue.helpers", id: id.rawValue)

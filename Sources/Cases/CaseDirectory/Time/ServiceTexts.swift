@@ -43,9 +43,6 @@ extension OpeningHours {
         _ rules: ZoneRules,
         now: Timestamp
     ) throws(SystemRefusal) {
-        guard text.utf8.count <= SystemLimits.hoursBytesMax else {
-            throw .tooLong(field: "queue.hours", limit: UInt32(SystemLimits.hoursBytesMax))
-        }
         var week = [[Opening]](repeating: [], count: 7)
         for part in text.split(separator: ",") {
             let words = part.split(separator: " ").map(String.init)
@@ -68,9 +65,6 @@ extension OpeningHours {
         }
         guard week.allSatisfy({ $0.count <= SystemLimits.openingsMax }) else {
             throw Self.wrong("a day has \(SystemLimits.openingsMax) stretches at most")
-        }
-        guard holidays.count <= SystemLimits.holidaysMax else {
-            throw .tooMany(field: "queue.holidays", limit: UInt32(SystemLimits.holidaysMax))
         }
         var closed: Set<Int64> = []
         for (position, holiday) in holidays.enumerated() {

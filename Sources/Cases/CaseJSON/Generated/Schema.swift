@@ -181,6 +181,7 @@ message MergeAction
 message UndoMergeAction
 message TakeAction
 message TextAction
+message TagAction
 message QuestionAction
 message ReasonAction
 message AgentAction
@@ -522,6 +523,7 @@ field ErrorDetail 4 outcome_unknown outcomeUnknown bool plain
 field ErrorDetail 5 refused refused bool plain
 field ErrorDetail 6 leader leader string plain
 field ErrorDetail 7 retry_after_ms retryAfterMs uint32 plain
+field ErrorDetail 20 limit limit uint32 plain
 field BackupTarget 1 location location string plain
 field BackupTarget 2 endpoint endpoint string plain
 field BackupTarget 3 region region string plain
@@ -1052,8 +1054,8 @@ field ExecuteRequest 27 transfer_to_agent transferToAgent AgentAction optional a
 field ExecuteRequest 28 reassign reassign AgentAction optional action
 field ExecuteRequest 29 delete delete ReasonAction optional action
 field ExecuteRequest 30 update update UpdateAction optional action
-field ExecuteRequest 31 add_tag addTag TextAction optional action
-field ExecuteRequest 32 remove_tag removeTag TextAction optional action
+field ExecuteRequest 31 add_tag addTag TagAction optional action
+field ExecuteRequest 32 remove_tag removeTag TagAction optional action
 field ExecuteRequest 33 link link CaseLink optional action
 field ExecuteRequest 34 submit_survey submitSurvey Survey optional action
 field ExecuteRequest 39 mark_spam markSpam EmptyAction optional action
@@ -1091,6 +1093,7 @@ field SplitAction 1 entry entry uint64 plain
 field MergeAction 1 into into string plain
 field TakeAction 1 from from string plain
 field TextAction 1 text text string plain
+field TagAction 1 text text string plain
 field QuestionAction 1 text text string plain
 field ReasonAction 1 reason reason string plain
 field AgentAction 1 agent agent string plain

@@ -3,12 +3,8 @@ import Primitives
 /// The limits on a profile's contents. Together they keep a profile near 100 kB.
 package enum ProfileLimits {
     /// The maximum number of identities. A list of the customer's cases asks for each of them.
-    package static let identitiesMax = 16
+    package static let identitiesMax = RequestLimits.contactsMax
     package static let notesMax = 50
-    /// The maximum size of a note. Longer texts belong in a case.
-    package static let noteBytesMax = 2_000
-    /// The maximum size of a language code (RFC 5646, 4.4.1).
-    package static let languageBytesMax = 35
 }
 
 /// The rules of a customer's profile.
@@ -149,14 +145,6 @@ extension ProfileRecord {
 extension ProfileChange {
     /// Checks the values by themselves. A node does so too, to keep bad ones out of the log.
     package func check() throws(CaseRefusal) {
-        let texts = [
-            (name, "name", CaseLimits.nameBytesMax), (company, "company", CaseLimits.nameBytesMax),
-            (language, "language", ProfileLimits.languageBytesMax),
-            (addNote, "add_note", ProfileLimits.noteBytesMax),
-        ]
-        for (text, field, limit) in texts {
-            try ProfileRecord.require(text?.utf8.count ?? 0, field, max: limit)
-        }
         for (text, field) in [(name, "name"), (company, "company")]
         where text?.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F }) == true {
             throw .invalid(field: field, reason: "must be one line")

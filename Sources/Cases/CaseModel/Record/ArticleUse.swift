@@ -2,7 +2,7 @@ import Primitives
 
 extension CaseLimits {
     /// The maximum number of articles that one reply records as suggested, and as offered.
-    package static let suggestionsMax = 3
+    package static let suggestionsMax = RequestLimits.suggestionsMax
     /// The maximum number of articles that a case counts as quoted, and as inserted.
     package static let articlesMax = 8
     /// The greatest lead, in thousandths: the best article has a score of 1, and no other has any.

@@ -15,39 +15,36 @@ extension CaseStatus {
     }
 }
 
-/// The limits on a case's contents. Each is checked before a command is proposed, and again in
-/// `decide`.
+/// The limits on a case's contents. Those that requests have too are declared in options.proto.
 package enum CaseLimits {
     /// The maximum size of a principal, team, queue, tag or field name. Any mail address fits (RFC
     /// 5321 allows 254 bytes).
-    package static let nameBytesMax = 320
+    package static let nameBytesMax = RequestLimits.nameBytesMax
     /// The maximum size of a title, enough for a subject folded over three lines.
-    package static let titleBytesMax = 1_024
+    package static let titleBytesMax = RequestLimits.lineBytesMax
     /// The maximum size of a comment, note, reason or message, enough for a long mail. Intake
     /// truncates longer text.
-    package static let textBytesMax = 256 * 1_024
+    package static let textBytesMax = RequestLimits.textBytesMax
     /// The maximum size of a raw message stored with a case.
     package static let rawBytesMax = 4 * 1_024 * 1_024
     /// The maximum total size in bytes of the files attached to one message. Most mail servers
     /// reject larger mails.
     package static let fileBytesMax = Attachment.bytesMax
-    /// The maximum number of uploaded files per message.
-    package static let filesMax = 20
     /// The size of a file chunk in bytes. Each chunk is one log entry. Do not change this value,
     /// because stored files depend on it.
     package static let chunkBytes = 1 << 20
     /// The maximum number of tags per case.
-    package static let tagsMax = 64
+    package static let tagsMax = RequestLimits.tagsMax
     /// The maximum number of custom fields per case.
-    package static let fieldsMax = 64
+    package static let fieldsMax = RequestLimits.fieldsMax
     /// The maximum size of a custom field's value.
-    package static let fieldValueBytesMax = 4_096
+    package static let fieldValueBytesMax = RequestLimits.valueBytesMax
     /// The maximum number of queues that can show a new case besides its own queue.
     package static let alsoForMax = 8
     /// The maximum number of links per case. Links to follow-ups are counted separately.
-    package static let linksMax = 256
+    package static let linksMax = RequestLimits.linksMax
     /// The maximum number of Cc and Bcc recipients. More would amount to a mass mailing.
-    package static let copiesMax = 20
+    package static let copiesMax = RequestLimits.copiesMax
     /// The maximum number of mail addresses that staff can classify on one case, for example as
     /// participants. It is twice the Cc limit, to leave room for senders who are not on Cc.
     package static let sendersMax = 2 * copiesMax
@@ -55,7 +52,7 @@ package enum CaseLimits {
     package static let attachmentsMax = 256
     /// The maximum size of an idempotency key. The longest legal Message-ID line fits (RFC 5322
     /// allows 998 bytes).
-    package static let keyBytesMax = 1_000
+    package static let keyBytesMax = RequestLimits.keyBytesMax
     /// The size of the salt for content digests.
     package static let saltBytes = 16
     /// How long a case stays in the bin before it is erased. A month is enough to notice a mistake.

@@ -19,7 +19,7 @@ struct WebFormMessage: Sendable {
     /// The size limit of all files together. The node holds them in memory until they are stored.
     static let fileBytesMax = 20 << 20
     /// The size limit of the name and of the subject.
-    private static let lineBytesMax = 320
+    private static let lineBytesMax = RequestLimits.nameBytesMax
     /// Parts of the names of fields that a site's own form has for its own protection.
     private static let technicalWords = [
         "token", "csrf", "nonce", "captcha", "turnstile", "password",

@@ -30,7 +30,7 @@ extension CaseClient.Intake {
 
 extension SubmitRequest.Contact {
     /// The maximum size of an email in bytes. A chat or call has at most 1 MiB.
-    public static let bytesMax = 36 << 20
+    public static let bytesMax = RequestLimits.mailBytesMax
 }
 
 extension CaseClient.Mailboxes {

@@ -16,7 +16,7 @@ enum Completion: String {
 
     static let optionsMax = 8
     /// A longer text is no beginning of a name or an address.
-    static let wordsBytesMax = 256
+    static let wordsBytesMax = RequestLimits.wordsBytesMax
 
     /// The attributes of a field that completes.
     var attributes: HTML {

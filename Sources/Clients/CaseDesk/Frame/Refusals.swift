@@ -13,7 +13,8 @@ extension Language {
         let text =
             isMissing
             ? words(for: .missing)
-            : (isInvalid ? advice(for: error.field) : nil) ?? words(for: kind)
+            : words(forLimitOf: error) ?? (isInvalid ? advice(for: error.field) : nil)
+                ?? words(for: kind)
         guard namesField, isInvalid || [.exists, .missing, .tooLong, .tooMany].contains(kind),
             let label = label(ofField: name)
         else { return text }
@@ -75,6 +76,17 @@ extension Language {
         case .cancelled, .directoryOld, .feedTooOld, .notLeader, .outcomeUnknown, .overloaded,
             .staleEpoch, .starting, .stopping, .watchReplaced:
             self("The server is not responding. Try again in a moment; nothing is sent twice.")
+        }
+    }
+
+    /// Names the limit that a field exceeds. A text's limit counts bytes, and a letter may take more
+    /// than one.
+    private func words(forLimitOf error: CaseClientError) -> String? {
+        guard let limit = error.limit else { return nil }
+        switch error.kind {
+        case .tooLong: return self("This is too long. The limit is about \(limit) characters.")
+        case .tooMany: return self("These are too many. The limit is \(limit).")
+        default: return self("Choose a date in the future, in \(String(limit)) at the latest.")
         }
     }
 

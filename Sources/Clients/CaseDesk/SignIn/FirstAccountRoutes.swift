@@ -33,7 +33,10 @@ extension DeskRoutes {
         } catch let error as CaseClientError where error.field == "email" {
             form.rejectAddress()
         } catch let error as CaseClientError where Self.isForms(error) {
-            form.reject(error, fields: ["title": "name", "centre-name": "company"])
+            form.reject(
+                error,
+                fields: ["title": "name", "display_name": "name", "centre-name": "company"]
+            )
         }
         return try await firstAccountPage(form)
     }

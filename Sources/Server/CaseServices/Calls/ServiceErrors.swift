@@ -146,7 +146,10 @@ extension WireError {
         case .forbidden(let role):
             (Code.permissionDenied, .wrongRole, "", "not allowed for the role \(role.label)")
         case .notFound(let field, let id):
-            (Code.notFound, .notFound, field, "\(field): there is no \(id)")
+            (
+                Code.notFound, .notFound, field,
+                "\(field): there is no \(id.isEmpty ? "such entry" : id)"
+            )
         case .exists(let field, let id):
             (Code.alreadyExists, .exists, field, "\(field): is taken by \(id)")
         case .directoryChanged(let current):

@@ -7,9 +7,9 @@ import CaseModel
 package enum IntakeLimits {
     /// The maximum size of a raw mail in bytes. It allows 25 MiB of attachments, which take 34.3
     /// MiB in base64.
-    package static let mailBytesMax = 36 << 20
+    package static let mailBytesMax = RequestLimits.mailBytesMax
     /// The maximum size of a chat or call record. 2,000 ordinary messages need a tenth of this.
-    package static let recordBytesMax = 1_024 * 1_024
+    package static let recordBytesMax = RequestLimits.recordBytesMax
 
     /// The maximum number of header fields read per mail. Long delivery paths produce a few
     /// hundred.

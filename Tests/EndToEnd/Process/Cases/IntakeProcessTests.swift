@@ -183,7 +183,7 @@ struct IntakeProcessTests {
             let tooLarge = await refusal {
                 try await scene.intake.intake.submit(.mail(mail(most + 1)))
             }
-            #expect(tooLarge?.kindName == "intake-too-large" && tooLarge?.field == "contact")
+            #expect(tooLarge?.kind == .tooLong && tooLarge?.field == "mail")
             #expect(tooLarge?.code == .invalidArgument && tooLarge?.attempts == 1)
             #expect(
                 tooLarge?.message.contains("\(most)") == true,

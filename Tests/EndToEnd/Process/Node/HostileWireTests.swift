@@ -68,21 +68,26 @@ struct HostileWireTests {
                 _ field: String,
                 _ method: String,
                 _ request: some CallMessage,
-                by client: CaseClient
+                by client: CaseClient,
+                kind: String = "invalid-request"
             ) async throws {
                 let call = WireCall(method, request, token: client.token)
                 try await scene.expect(
                     call,
                     .invalidArgument,
-                    "invalid-request",
+                    kind,
                     field: field,
                     words: field
                 )
             }
-            func create(_ field: String, _ adjust: (inout CreateRequest) -> Void) async throws {
+            func create(
+                _ field: String,
+                kind: String = "invalid-request",
+                _ adjust: (inout CreateRequest) -> Void
+            ) async throws {
                 var request = CreateRequest.entered("m")
                 adjust(&request)
-                try await invalid(field, "Cases/Create", request, by: sven)
+                try await invalid(field, "Cases/Create", request, by: sven, kind: kind)
             }
             func execute(_ field: String, _ adjust: (inout ExecuteRequest) -> Void) async throws {
                 try await invalid(field, "Cases/Execute", scene.execute(adjust), by: sven)
@@ -93,16 +98,21 @@ struct HostileWireTests {
             let long = String(repeating: "x", count: 262_145)
             try await create("message") { $0.message = "" }
             try await create("requester") { $0.requester = nil }
-            try await create("title") { $0.title = String(repeating: "t", count: 1_025) }
-            try await create("message") { $0.message = long }
-            try await create("tags") { $0.tags = Array(repeating: "t", count: 65) }
+            try await create("title", kind: "too-long") {
+                $0.title = String(repeating: "t", count: 1_025)
+            }
+            try await create("message", kind: "too-long") { $0.message = long }
+            try await create("tags", kind: "too-many") {
+                $0.tags = Array(repeating: "t", count: 65)
+            }
             try await create("queue") { $0.queue = "nowhere" }
-            try await create("idempotency_key") { $0.idempotencyKey = String(long.prefix(1_001)) }
+            try await create("idempotency_key", kind: "too-long") {
+                $0.idempotencyKey = String(long.prefix(1_001))
+            }
             try await create("links[0].kind") { $0.links = [.with { $0.caseID = scene.caseID }] }
             try await execute("case_id") { $0 = .with { $0.action = .accept(.init()) } }
             let actions: [(String, ExecuteRequest.Action?)] = [
                 ("action", nil), ("comment.text", .comment(.init())),
-                ("comment.text", .comment(.with { $0.text = long })),
                 ("assign.agent", .assign(.init())),
                 ("assign.agent", .assign(.with { $0.agent = "nobody" })),
                 ("transfer_to_queue.queue", .transferToQueue(.with { $0.queue = "x" })),
@@ -111,6 +121,8 @@ struct HostileWireTests {
                 ("link.kind", .link(.with { $0.caseID = scene.caseID })),
             ]
             for (field, action) in actions { try await execute(field) { $0.action = action } }
+            let comment = scene.execute { $0.action = .comment(.with { $0.text = long }) }
+            try await invalid("comment.text", "Cases/Execute", comment, by: sven, kind: "too-long")
             // Swift's types cannot hold an enumeration's unknown number, so these are bytes.
             for (field, method, hex) in [
                 ("channel", "Create", "2063"), ("priority", "Create", "404d"),

@@ -98,11 +98,10 @@ import Testing
         let commands = [
             ("name", put { $0.name = "" }), ("name", put { $0.name = "a/b" }),
             ("title", put { $0.title = " " }), ("title", put { $0.title = long(257) }),
-            ("text", put { $0.text = long(16_385) }), ("language", put { $0.language = "Swedish" }),
+            ("language", put { $0.language = "Swedish" }),
             ("language", put { $0.language = "sv-" }),
             ("is_automatic", put { $0.isAutomatic = true }),
             ("is_automatic", put { ($0.isPublic, $0.isAutomatic, $0.text) = (true, true, "\n") }),
-            ("questions", put { $0.questions = [long(1_025)] }),
             ("questions", put { $0.questions = (0...1_000).map { "\($0)" } }),
             ("questions", put { $0.questions = (0..<33).map { "\($0)" + long(1_000) } }),
         ]

@@ -149,14 +149,6 @@ import Testing
         ),
         (.notFound(field: "principal.teams", id: "x"), { $0.teams = [TeamID("x")] }),
         (
-            .tooMany(field: "principal.teams", limit: 64),
-            { $0.teams = [TeamID](repeating: TeamID("default"), count: 65) }
-        ),
-        (
-            .tooMany(field: "principal.skills", limit: 32),
-            { $0.skills = (0...32).map { "s\($0)" } }
-        ),
-        (
             .invalid(
                 field: "principal.skills",
                 reason: "takes letters, digits and ASCII signs without spaces or combining marks"

@@ -22,13 +22,13 @@ import Testing
         #expect(cluster.ask(team, key: "k", content: "1") == first)
     }
 
-    @Test func refusalsAreRememberedToo() {
+    @Test func refusalsAreRememberedWithoutTheInput() {
         var cluster = TestCluster.founded()
         let remove = SystemCommand.removeTeam(TeamID("x"))
         let first = cluster.ask(remove, key: "k")
         #expect(first.refusal == .notFound(field: "team.id", id: "x"))
         cluster.must(team)
-        #expect(cluster.ask(remove, key: "k") == first)
+        #expect(cluster.ask(remove, key: "k").refusal == .notFound(field: "team.id", id: ""))
         #expect(cluster.state.team(TeamID("x")) != nil)
     }
 
@@ -46,7 +46,7 @@ import Testing
         let first = cluster.ask(remove, key: "k")
         cluster.must(team)
         cluster.advance(TimeSpan(milliseconds: 86_400_000 - 1))
-        #expect(cluster.ask(remove, key: "k") == first)
+        #expect(cluster.ask(remove, key: "k") == first.withoutInput)
         cluster.advance(TimeSpan(milliseconds: 1))
         #expect(cluster.ask(remove, key: "k").refusal == nil)
         #expect(cluster.state.team(TeamID("x")) == nil)
@@ -80,8 +80,6 @@ import Testing
         #expect(
             foreign == .invalid(field: "principal", reason: "is not the one whose key it is")
         )
-        let key = cluster.apply(team, by: admin, scope: scope("root", "/m", long)).refusal
-        #expect(key == .tooLong(field: "idempotency key", limit: 1_000))
         let method = cluster.apply(team, by: admin, scope: scope("root", long, "k")).refusal
         #expect(method == .tooLong(field: "method", limit: 128))
         #expect(cluster.state.results.count == 0)

@@ -35,11 +35,6 @@ import Testing
             cluster.apply(macro("", .queue("none"))).refusal
                 == .notFound(field: "reply.steps.queue", id: "none")
         )
-        let many = CannedReply(name: "M", steps: MacroSteps(addTags: (0...10).map { "\($0)" }))
-        #expect(
-            cluster.apply(.putReply(many)).refusal
-                == .tooMany(field: "reply.steps.add_tags", limit: 10)
-        )
     }
 
     @Test mutating func aMacroWithoutTextStaysAndHoldsItsQueue() throws {

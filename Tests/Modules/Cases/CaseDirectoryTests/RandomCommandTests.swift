@@ -188,7 +188,7 @@ import Testing
             for _ in 0..<Int.random(in: 0...3, using: &random) {
                 let again = sent[Int.random(in: 0..<sent.count, using: &random)]
                 let answer = cluster.ask(again.command, key: again.key, content: again.key)
-                #expect(answer == again.result, "SIM_SEED=\(seed) step=\(step)")
+                #expect(answer == again.result.withoutInput, "SIM_SEED=\(seed) step=\(step)")
             }
             #expect(cluster.state == once.state, "SIM_SEED=\(seed) step=\(step)")
         }

@@ -114,10 +114,6 @@ import Testing
         #expect(name == .notFound(field: "setting", id: "nihgt"))
         let queue = cluster.apply(.setSettings([NamedValue("default-queue", "x")])).refusal
         #expect(queue == .notFound(field: "default-queue", id: "x"))
-        let many = [NamedValue](repeating: NamedValue("night", ""), count: 65)
-        #expect(
-            cluster.apply(.setSettings(many)).refusal == .tooMany(field: "settings", limit: 64)
-        )
     }
 
     @Test func newDefaultQueueGetsUnmatchedContacts() {

@@ -99,15 +99,12 @@ import Testing
     }
 
     @Test func everyValidationErrorNamesItsField() {
-        let long = Fixture.tooLong
-        let (name, pair) = (Fixture.longName, NamedValue("", ""))
+        let pair = NamedValue("", "")
         let faults: [(Action?, String)] = [
             (nil, "action"), (.comment(.init()), "comment.text"),
-            (.comment(.with { $0.text = long }), "comment.text"), (.note(.init()), "note.text"),
+            (.note(.init()), "note.text"),
             (.assign(.init()), "assign.agent"),
             (.assign(.with { $0.agent = "nobody" }), "assign.agent"),
-            (.assign(.with { $0.agent = name }), "assign.agent"),
-            (.assign(.with { ($0.agent, $0.reason) = ("anna", long) }), "assign.reason"),
             (
                 .escalate(.with { ($0.reason, $0.target) = ("r", .team(.init("none"))) }),
                 "escalate.target.team"
@@ -116,47 +113,16 @@ import Testing
                 .escalate(.with { ($0.reason, $0.target) = ("r", .queue(.init("none"))) }),
                 "escalate.target.queue"
             ),
-            (.decline(.with { $0.reason = long }), "decline.reason"),
-            (.escalate(.with { $0.reason = long }), "escalate.reason"),
             (.escalate(.with { $0.reason = "r" }), "escalate.target"),
-            (.park(.with { $0.reason = long }), "park.reason"),
-            (.park(.with { ($0.reason, $0.untilMs) = ("r", -1) }), "park.until"),
             (.requestInfo(.init()), "request_info.text"),
             (.waitForExternal(.init()), "wait_for_external.party"),
-            (
-                .waitForExternal(.with { ($0.party, $0.reason) = ("p", long) }),
-                "wait_for_external.reason"
-            ),
-            (
-                .proposeSolution(.with { ($0.note, $0.message) = ("n", long) }),
-                "propose_solution.message"
-            ),
-            (.rejectSolution(.with { $0.reason = long }), "reject_solution.reason"),
-            (.reopen(.with { $0.reason = long }), "reopen.reason"),
-            (.close(.with { $0.text = long }), "close.text"),
             (.transferToQueue(.init()), "transfer_to_queue.queue"),
             (.transferToQueue(.with { $0.queue = "none" }), "transfer_to_queue.queue"),
-            (
-                .transferToQueue(.with { ($0.queue, $0.reason) = ("billing", long) }),
-                "transfer_to_queue.reason"
-            ),
             (.transferToAgent(.init()), "transfer_to_agent.agent"),
-            (
-                .transferToAgent(.with { ($0.agent, $0.reason) = ("anna", long) }),
-                "transfer_to_agent.reason"
-            ),
             (.reassign(.init()), "reassign.agent"),
-            (.delete(.with { $0.reason = long }), "delete.reason"),
-            (.erase(.with { $0.reason = long }), "erase.reason"),
-            (.update(.with { $0.title = long }), "update.title"),
-            (.update(.with { $0.requesterName = name }), "update.requester_name"),
-            (.update(.with { $0.requesterAddress = name }), "update.requester_address"),
             (.update(.with { $0.requesterAddress = "ann at home" }), "update.requester_address"),
-            (.update(.with { $0.requesterPhone = name }), "update.requester_phone"),
             (.update(.with { $0.fields = [pair] }), "update.fields[0].name"),
-            (.update(.with { $0.fields = Array(repeating: pair, count: 65) }), "update.fields"),
             (.addTag(.init()), "add_tag.text"),
-            (.removeTag(.with { $0.text = name }), "remove_tag.text"),
             (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
             (
                 .link(.with { ($0.kind, $0.caseIDText) = (.relatedTo, "0000000000001") }),
@@ -164,17 +130,11 @@ import Testing
             ),
             (.submitSurvey(Survey(rating: 0)), "submit_survey.rating"),
             (.submitSurvey(Survey(rating: 6)), "submit_survey.rating"),
-            (.submitSurvey(Survey(rating: 1, text: long)), "submit_survey.text"),
         ]
         for (wire, expected) in faults {
             let invalid = #expect(throws: RequestError.self) { try action(wire) }
             #expect(invalid?.field == expected)
         }
-    }
-
-    @Test func textAtTheLimitIsAccepted() throws {
-        let text = String(Fixture.tooLong.dropLast())
-        #expect(try action(.note(.with { $0.text = text })) == .note(text))
     }
 }
 
@@ -302,23 +262,11 @@ import Testing
     }
 
     @Test func everyValidationErrorNamesItsField() {
-        let name = Fixture.longName
         #expect(field { $0.message = "" } == "message")
-        #expect(field { $0.message = Fixture.tooLong } == "message")
-        #expect(field { $0.title = String(repeating: "x", count: 1_025) } == "title")
         #expect(field { $0.queue = "none" } == "queue")
-        #expect(field { $0.requester?.name = name } == "requester.name")
-        #expect(field { $0.requester?.address = name } == "requester.address")
         #expect(field { $0.requester?.address = "ann at home" } == "requester.address")
-        #expect(field { $0.requester?.phone = name } == "requester.phone")
-        #expect(field { $0.requester?.principal = PrincipalID(name) } == "requester.principal")
-        #expect(field { $0.tags = Array(repeating: "t", count: 65) } == "tags")
         #expect(field { $0.tags = ["a", ""] } == "tags[1]")
-        #expect(field { $0.fields = Array(repeating: NamedValue("", ""), count: 65) } == "fields")
         #expect(field { $0.fields = [NamedValue("", "v")] } == "fields[0].name")
-        let long = NamedValue("n", String(repeating: "x", count: 4_097))
-        #expect(field { $0.channelInfo = [long] } == "channel_info[0].value")
-        #expect(field { $0.links = Array(repeating: .init(), count: 257) } == "links")
         #expect(field { $0.links = [.init()] } == "links[0].kind")
         #expect(
             field { $0.links = [.with { $0.kind = .relatedTo }] } == "links[0].case_id"

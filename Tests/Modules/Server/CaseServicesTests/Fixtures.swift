@@ -42,7 +42,5 @@ enum Fixture {
 
     static let caseID = CaseID(tick: 5, shard: ShardID(3), sequence: 1)
 
-    /// A text that is one byte over the limit.
-    static let tooLong = String(repeating: "x", count: CaseLimits.textBytesMax + 1)
     static let longName = String(repeating: "å", count: CaseLimits.nameBytesMax / 2 + 1)
 }

@@ -148,7 +148,7 @@ struct Holidays: Control {
 
     func stored(from form: inout Form, named name: String) -> String {
         let rows = Self.rows(of: name, in: form).map { "\(name).\($0)" }
-        let limit = SystemLimits.holidaysMax
+        let limit = RequestLimits.holidaysMax
         if rows.count > limit {
             form.reject(name, form.t("A queue can have at most \(limit) holidays."))
         }

@@ -64,7 +64,7 @@ extension SettingsData {
             label: t("Choices"),
             control: TextControl(kind: .paragraphs, bytesMax: 2 * SystemLimits.choicesBytesMax),
             hint: t("One on each line. Cases keep a value that you remove here."),
-            refusals: [.tooMany: t("Enter at most \(SystemLimits.choicesMax) choices.")],
+            refusals: [.tooMany: t("Enter at most \(RequestLimits.choicesMax) choices.")],
             read: { $0.choices.joined(separator: "\n") },
             write: { field, text in
                 var seen: Set<String> = [""]

@@ -107,6 +107,14 @@ struct MailboxForm {
 
     /// Puts the cluster's refusal beside its field. A mail server's own words stand above the form.
     mutating func reject(_ error: CaseClientError) {
+        guard error.limit == nil else {
+            let names = [
+                "client_id": "client", "client_secret": "secret", "smtp_user": "smtp-user",
+                "smtp_password": "smtp-password", "authorize_url": "authorize",
+                "token_url": "token", "name": "provider",
+            ]
+            return form.reject(error, fields: names)
+        }
         let server = t("Enter a server name, such as mail.example.com.")
         switch (error.field, kind) {
         case ("password", .password):

@@ -112,7 +112,7 @@ extension SettingsData {
             Property(
                 "reminder",
                 t("Reminder text"),
-                TextControl(kind: .paragraphs, bytesMax: SystemLimits.silenceWordsBytesMax),
+                TextControl(kind: .paragraphs, bytesMax: RequestLimits.lineBytesMax),
                 \.reminder,
                 hint: t("Leave it empty for a standard text in the customer's language.")
             ),

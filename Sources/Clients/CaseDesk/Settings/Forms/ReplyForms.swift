@@ -18,7 +18,7 @@ extension SettingsData {
             Property(
                 "text",
                 t("Text"),
-                TextControl(kind: .paragraphs, bytesMax: SystemLimits.replyBytesMax),
+                TextControl(kind: .paragraphs, bytesMax: RequestLimits.savedReplyBytesMax),
                 \.text,
                 hint: t(
                     "\("{customer}") becomes the customer's name, \("{first_name}") their first name, and \("{agent}") the agent's name."
@@ -48,7 +48,7 @@ extension SettingsData {
 
     private var steps: [Property<SavedReply>] {
         let same: [Field.Option] = [("", t("No change"))]
-        let limit = SystemLimits.macroTagsMax
+        let limit = RequestLimits.stepsMax
         let tooMany = t("Enter at most \(limit) tags.")
         return [
             Property(

@@ -63,7 +63,7 @@ extension SettingsData {
     }
 
     private var appearance: [Property<Widget>] {
-        let bytesMax = SystemLimits.widgetTextBytesMax
+        let bytesMax = RequestLimits.lineBytesMax
         return [
             Property("colour", t("Brand color"), ColourControl(), \.colour),
             Property(

@@ -36,6 +36,10 @@ extension DeskRoutes {
             guard let error else {
                 return .redirect(to: data.back ?? data.url(nil, ["saved": "yes"]))
             }
+            guard error.limit == nil else {
+                form.reject(error, fields: ["access_key": "access-key", "key": "encryption-key"])
+                break
+            }
             if error.field == "target" {
                 form.reject("location", t("Check this location, or choose another."))
             }

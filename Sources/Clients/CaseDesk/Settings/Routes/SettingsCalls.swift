@@ -175,11 +175,19 @@ struct SettingsCalls: Sendable {
             try await directory.put(person, if: condition, options: options)
         case .settings(let settings):
             let changed = settings.filter { data.settings[$0.key] != $0.value }.sorted { $0 < $1 }
-            try await client.cluster.setSettings(
-                changed.map { NamedValue($0.key, $0.value) },
-                if: changed.map { NamedValue($0.key, data.settings[$0.key] ?? "") },
-                options: options
-            )
+            do throws(CaseClientError) {
+                try await client.cluster.setSettings(
+                    changed.map { NamedValue($0.key, $0.value) },
+                    if: changed.map { NamedValue($0.key, data.settings[$0.key] ?? "") },
+                    options: options
+                )
+            } catch {
+                // A limit's error names the value by its position, and the form needs the setting.
+                var error = error
+                let position = changed.indices.first { error.field == "settings[\($0)].value" }
+                if let position { error.field = changed[position].key }
+                throw error
+            }
         }
     }
 

@@ -10,8 +10,6 @@ import RPCServer
 /// Implements `casecluster.v1.Backups`.
 struct BackupService: Sendable {
     static let name = "casecluster.v1.Backups"
-    /// The maximum combined size in bytes of a backup target's settings and its secret.
-    private static let targetBytesMax = 16 << 10
 
     let jobs: BackupJobs
     private var context: ServiceContext { jobs.context }
@@ -67,12 +65,6 @@ struct BackupService: Sendable {
         guard let cluster = state.cluster else { throw WireError.notFounded }
         guard !context.isReadOnly else { throw WireError.readOnly }
         let (target, old, now) = (request.target, state.backup, context.clock.now())
-        guard
-            target.encodedBytes.count + (request.secret + request.sessionToken).utf8.count
-                <= Self.targetBytesMax
-        else {
-            throw WireError.invalid("target", "has more than \(Self.targetBytesMax) bytes")
-        }
         let keep =
             request.keep == 0
             ? old?.plan.keep ?? BackupLimits.keepDefault : TimeSpan(milliseconds: request.keep)

@@ -228,11 +228,6 @@ package struct ClusterService: Sendable {
         _ request: SetSettingsRequest,
         _ actor: Actor
     ) throws(WireError) -> SystemChange<GetSettingsResponse> {
-        let limit = SystemLimits.settingsPerCommandMax
-        for (field, list) in [("settings", request.settings), ("expected", request.expected)]
-        where list.count > limit {
-            throw WireError(SystemRefusal.tooMany(field: field, limit: UInt32(limit)))
-        }
         let isChecked = !request.expected.isEmpty
         return SystemChange(
             command: try command(setting: request.settings, by: actor),

@@ -97,12 +97,6 @@ package final class ServiceContext: Sendable {
         let key = request.idempotencyKey
         var plain = request
         plain.idempotencyKey = ""
-        guard key.utf8.count <= CaseLimits.keyBytesMax else {
-            throw WireError.invalid(
-                "idempotency_key",
-                "has more than \(CaseLimits.keyBytesMax) bytes"
-            )
-        }
         return IdempotencyScope(
             principal: actor.id,
             method: method,

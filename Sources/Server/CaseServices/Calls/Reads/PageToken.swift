@@ -7,7 +7,7 @@ import Synchronization
 enum PageToken {
     /// The maximum token length. The longest real token, a feed position for 1,024 shards, is under
     /// 12 KiB.
-    static let bytesMax = 16 << 10
+    static let bytesMax = RequestLimits.tokenBytesMax
 
     private static let alphabet = Array(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8

@@ -29,23 +29,17 @@ extension CreateRequest {
         directory: some DirectoryLookup
     ) throws(RequestError) -> NewCase {
         if actor.role == .requester { try requireNothingForStaff() }
-        try Check.count(tags.count, "tags", max: CaseLimits.tagsMax)
-        try Check.count(fields.count, "fields", max: CaseLimits.fieldsMax)
-        try Check.count(links.count, "links", max: CaseLimits.linksMax)
-        try Check.count(channelInfo.count, "channel_info", max: CaseLimits.fieldsMax)
         let facts: QueueFacts = try directory.resolve(queue, "queue")
         var links: [CaseLinkRecord] = []
         for (position, link) in self.links.enumerated() {
             links.append(try link.model("links[\(position)]"))
         }
         return NewCase(
-            title: try Check.length(title, "title", bytesMax: CaseLimits.titleBytesMax),
+            title: title,
             requester: try requesterModel(by: actor, directory: directory),
             channel: channel ?? .api,
             channelInfo: try channelInfo.checked("channel_info"),
-            firstMessage: CaseMessage(
-                text: try Check.name(message, "message", bytesMax: CaseLimits.textBytesMax)
-            ),
+            firstMessage: CaseMessage(text: try Check.required(message, "message")),
             queue: facts,
             priority: priority ?? .normal,
             tags: try tags.names("tags"),
@@ -74,10 +68,10 @@ extension CreateRequest {
         by actor: Actor,
         directory: some DirectoryLookup
     ) throws(RequestError) -> Requester {
-        let (limit, requester) = (CaseLimits.nameBytesMax, requester ?? Requester())
-        let name = try Check.length(requester.name, "requester.name", bytesMax: limit)
+        let requester = requester ?? Requester()
+        let name = requester.name
         let address = try requester.address.emailAddress("requester.address")
-        let phone = try requester.phone.number("requester.phone", directory)
+        let phone = requester.phone.number(directory)
         if actor.role == .requester {
             let known = directory.details(of: actor.id)
             // Anybody can prove an address of their own, and must not make us write to another.
@@ -90,11 +84,7 @@ extension CreateRequest {
             )
         }
         if !requester.principal.rawValue.isEmpty {
-            let given = try Check.length(
-                requester.principal.rawValue,
-                "requester.principal",
-                bytesMax: limit
-            )
+            let given = requester.principal.rawValue
             let written = ContactURI.normalized(given).flatMap { ContactURI.address(in: $0) }
             return Requester(
                 principal: try principal(given, directory),
@@ -146,11 +136,6 @@ extension CreateRequest {
 extension DirectoryLookup {
     func resolve(_ text: String, _ field: String) -> CaseMessage { CaseMessage(text: text) }
 
-    func resolve(_ time: Int64, _ field: String) throws(RequestError) -> Timestamp? {
-        guard time >= 0 else { throw RequestError(field, "must not be negative") }
-        return time == 0 ? nil : Timestamp(rawValue: time)
-    }
-
     func resolve(_ name: String, _ field: String) throws(RequestError) -> AgentFacts {
         guard let facts = agentFacts(named: name) else {
             throw RequestError(field, "there is no agent of this name")
@@ -179,6 +164,14 @@ extension DirectoryLookup {
     }
 }
 
+extension Timestamp {
+    /// A request's time in milliseconds, where 0 means none.
+    init?(unlessZero milliseconds: Int64) {
+        guard milliseconds != 0 else { return nil }
+        self.init(rawValue: milliseconds)
+    }
+}
+
 extension TakeAction {
     /// Converts a request to take a case into `.assignToMe`. The case's previous owner is not part
     /// of the action, but is passed in `CaseCommand.assignment`.
@@ -189,11 +182,9 @@ extension TakeAction {
 
 extension ScheduleAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
-        let (field, limit) = ("schedule_reply.send_at", CaseLimits.textBytesMax)
-        let sendAt: Timestamp? = try directory.resolve(sendAtMs, field)
-        return .scheduleReply(
-            text: try Check.name(text, "schedule_reply.text", bytesMax: limit),
-            sendAt: try Check.present(sendAt, field),
+        .scheduleReply(
+            text: try Check.required(text, "schedule_reply.text"),
+            sendAt: try Check.present(Timestamp(unlessZero: sendAtMs), "schedule_reply.send_at"),
             resolves: resolves
         )
     }
@@ -228,23 +219,17 @@ extension Survey {
         guard (1...5).contains(rating) else {
             throw RequestError("submit_survey.rating", "must be 1 to 5")
         }
-        _ = try Check.length(text, "submit_survey.text", bytesMax: CaseLimits.textBytesMax)
         return .submitSurvey(self)
     }
 }
 
 extension UpdateAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
-        try Check.count(fields.count, "update.fields", max: CaseLimits.fieldsMax)
-        for (text, field, limit) in [
-            (title, "title", CaseLimits.titleBytesMax),
-            (requesterName, "requester_name", CaseLimits.nameBytesMax),
-        ] { _ = try Check.length(text ?? "", "update.\(field)", bytesMax: limit) }
         let update = FieldUpdate(
             title: title,
             requesterName: requesterName,
             requesterAddress: try requesterAddress?.emailAddress("update.requester_address"),
-            requesterPhone: try requesterPhone?.number("update.requester_phone", directory),
+            requesterPhone: requesterPhone?.number(directory),
             priority: priority,
             fields: try fields.checked("update.fields", against: directory)
         )
@@ -255,34 +240,23 @@ extension UpdateAction {
 extension String {
     /// Returns the text if it is empty or an email address. A mistyped one would get no replies.
     fileprivate func emailAddress(_ field: String) throws(RequestError) -> String {
-        let text = try Check.length(self, field, bytesMax: CaseLimits.nameBytesMax)
-        guard text.isEmpty || ContactURI.mail(text) != nil else {
+        guard isEmpty || ContactURI.mail(self) != nil else {
             throw RequestError(field, "is not an email address")
         }
-        return text
+        return self
     }
 
     /// Normalizes a phone number to E.164. Text that is not a valid number is kept as typed, for
     /// display.
-    func number(
-        _ field: String,
-        _ directory: some DirectoryLookup
-    ) throws(RequestError) -> String {
-        let text = try Check.length(self, field, bytesMax: CaseLimits.nameBytesMax)
-        return PhoneNumber.normalized(text, countryCode: directory.countryCode) ?? text
+    func number(_ directory: some DirectoryLookup) -> String {
+        PhoneNumber.normalized(self, countryCode: directory.countryCode) ?? self
     }
 }
 
 extension [NamedValue] {
     func checked(_ field: String) throws(RequestError) -> [NamedValue] {
         for (position, pair) in enumerated() {
-            let item = "\(field)[\(position)]"
-            _ = try Check.name(pair.name, "\(item).name", bytesMax: CaseLimits.nameBytesMax)
-            _ = try Check.length(
-                pair.value,
-                "\(item).value",
-                bytesMax: CaseLimits.fieldValueBytesMax
-            )
+            _ = try Check.required(pair.name, "\(field)[\(position)].name")
         }
         return self
     }
@@ -314,7 +288,7 @@ extension [NamedValue] {
 extension [String] {
     func names(_ field: String) throws(RequestError) -> [String] {
         for (position, name) in enumerated() {
-            _ = try Check.name(name, "\(field)[\(position)]", bytesMax: CaseLimits.nameBytesMax)
+            _ = try Check.required(name, "\(field)[\(position)]")
         }
         return self
     }

@@ -73,6 +73,24 @@ extension WireError {
         )
     }
 
+    /// Creates the error for a request that can't be decoded, or that exceeds a limit.
+    package init(_ fault: RequestFault) {
+        var detail = ErrorDetail.with { $0.field = fault.field }
+        let kind: ErrorKind
+        switch fault.limit {
+        case .bytes(let limit)?: (kind, detail.limit) = (.tooLong, UInt32(limit))
+        case .items(let limit)?: (kind, detail.limit) = (.tooMany, UInt32(limit))
+        case .year(let limit)?: (kind, detail.limit) = (.invalidRequest, UInt32(limit))
+        case nil: kind = .invalidRequest
+        }
+        detail.kind = kind.rawValue
+        self.init(
+            code: Code.invalidArgument,
+            message: "\(fault.field): \(fault.problem)",
+            detail: detail
+        )
+    }
+
     /// Creates the error for an invalid request field.
     package static func invalid(_ field: String, _ reason: String) -> WireError {
         WireError(RequestError(field, reason))

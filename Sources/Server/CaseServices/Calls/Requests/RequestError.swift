@@ -14,36 +14,15 @@ package struct RequestError: Error, Equatable, Sendable, CustomStringConvertible
     package var description: String { "\(field): \(reason)" }
 }
 
-/// Validation helpers whose errors name the invalid field.
+/// Validation helpers whose errors name the invalid field. The router has checked the sizes.
 enum Check {
-    static func name(_ text: String, _ field: String, bytesMax: Int) throws(RequestError) -> String
-    {
+    static func required(_ text: String, _ field: String) throws(RequestError) -> String {
         guard !text.isEmpty else { throw RequestError(field, "is required") }
-        return try length(text, field, bytesMax: bytesMax)
-    }
-
-    static func length(
-        _ text: String,
-        _ field: String,
-        bytesMax: Int
-    ) throws(RequestError) -> String {
-        guard text.utf8.count <= bytesMax else {
-            throw RequestError(
-                field,
-                "has \(text.utf8.count) bytes, at most \(bytesMax) are allowed"
-            )
-        }
         return text
     }
 
     static func present<Value>(_ value: Value?, _ field: String) throws(RequestError) -> Value {
         guard let value else { throw RequestError(field, "is required") }
         return value
-    }
-
-    static func count(_ count: Int, _ field: String, max: Int) throws(RequestError) {
-        guard count <= max else {
-            throw RequestError(field, "has \(count) items, at most \(max) are allowed")
-        }
     }
 }

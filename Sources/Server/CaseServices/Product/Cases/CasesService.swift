@@ -121,9 +121,6 @@ struct CasesService: Sendable {
             }
             if case .markSender(let sender) = action { try check(sender) }
             if case .assignToMe(let take)? = request.action, !take.from.isEmpty {
-                guard take.from.utf8.count <= SystemLimits.idBytesMax else {
-                    throw WireError.invalid("assign_to_me.from", "is too long for a name")
-                }
                 // `isThere: true` is a placeholder. The coordinator replaces it with the case
                 // owner's actual presence.
                 let owner = OwnerFacts(id: PrincipalID(take.from), isThere: true)

@@ -8,12 +8,8 @@ import RPCServer
 /// Implements `casecluster.v1.Cases/Desk`, which returns the data for one page of the agents' web
 /// UI. It runs the handlers of the individual RPCs concurrently, so their permission checks apply.
 struct DeskService: Sendable {
-    /// The maximum number of case lists per request: the main list, and the list of unread cases
-    /// below it.
-    private static let listsMax = 2
-    /// The maximum number of queues whose cases are counted. It is below the per-request limit
-    /// `ListService.countsMax`, because the page also shows counts that are not per queue.
-    private static let queuesMax = 40
+    /// The maximum number of queues whose cases are counted, beside the page's other counts.
+    private static let queuesMax = RequestLimits.countsMax - RequestLimits.deskCountsMax
     /// The maximum number of saved views whose cases are counted, because every page counts them.
     private static let countedViewsMax = 12
 
@@ -54,13 +50,6 @@ struct DeskService: Sendable {
         }
         guard actor.role.isStaff || actor.role == .reviewer else {
             throw WireError.forbidden(actor.role, needs: "staff")
-        }
-        guard request.lists.count <= Self.listsMax else {
-            throw WireError.invalid("lists", "must be at most \(Self.listsMax)")
-        }
-        let countsMax = ListService.countsMax - Self.queuesMax
-        guard request.counts.count <= countsMax else {
-            throw WireError.invalid("counts", "must be at most \(countsMax)")
         }
         let state = context.system.machine.state
         let isSupervisor = actor.role == .supervisor

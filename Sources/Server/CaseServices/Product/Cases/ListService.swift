@@ -12,13 +12,9 @@ import RPCServer
 struct ListService: Sendable {
     /// The default number of cases per page.
     static let pageDefault = 50
-    /// The maximum number of lists per `Count` call, enough for one screen.
-    static let countsMax = 50
     /// The number of extra cases requested from each shard, because matches may be spread unevenly.
     /// Each shard is asked for `2 * page size / shard count` cases plus this number.
     static let shareReserve = 10
-    /// The maximum size of the search terms.
-    static let wordsBytesMax = 256
     /// How long one call keeps searching to fill a page. After that, the caller gets the results so
     /// far and can request more.
     static let searchMilliseconds: Int64 = 500
@@ -37,9 +33,7 @@ struct ListService: Sendable {
     func count(_ request: CountRequest, _ reply: MessageReply<CountResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
             try CasesService.requireReader(actor)
-            guard (1...Self.countsMax).contains(request.lists.count) else {
-                throw WireError.invalid("lists", "must be 1 to \(Self.countsMax)")
-            }
+            guard !request.lists.isEmpty else { throw WireError.invalid("lists", "is required") }
             let queries = try request.lists.map { list throws(WireError) in
                 let query = try cases.context.query(list, actor)
                 guard !query.statuses.contains(.archived), !query.statuses.contains(.deleted) else {
@@ -391,9 +385,6 @@ extension ServiceContext {
         }
         if !request.words.isEmpty {
             guard actor.role != .requester else { throw RequestError("words", "is for staff") }
-            guard request.words.utf8.count <= ListService.wordsBytesMax else {
-                throw RequestError("words", "has more than \(ListService.wordsBytesMax) bytes")
-            }
             query.words = CaseWords(request.words)
         }
         guard !request.tag.isEmpty else { return }

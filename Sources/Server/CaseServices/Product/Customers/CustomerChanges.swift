@@ -124,12 +124,7 @@ extension CustomerService {
         _ field: String,
         of known: KnownCustomer
     ) throws(WireError) -> [PrincipalID] {
-        guard texts.count <= ProfileLimits.identitiesMax else {
-            throw WireError(
-                CaseRefusal.tooLong(field: field, limit: UInt32(ProfileLimits.identitiesMax))
-            )
-        }
-        return try texts.map { text throws(WireError) in
+        try texts.map { text throws(WireError) in
             // A requester who has left the directory can still be removed.
             if known.identities.contains(PrincipalID(text)) { return PrincipalID(text) }
             guard let identity = context.identity(typed: text) else {

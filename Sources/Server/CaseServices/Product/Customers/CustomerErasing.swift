@@ -17,9 +17,6 @@ extension CustomerService {
         guard actor.role == .supervisor else {
             throw WireError.forbidden(actor.role, needs: "a supervisor")
         }
-        guard request.reason.utf8.count <= CaseLimits.titleBytesMax else {
-            throw WireError.invalid("reason", "has more than \(CaseLimits.titleBytesMax) bytes")
-        }
         let reason = context.system.machine.state.masked(text: request.reason)
         var report = CustomerErasure()
         if try await isErased(request.customer) {

@@ -14,9 +14,6 @@ extension CustomerService {
         by actor: Actor
     ) async throws -> FindCustomersResponse {
         try requirePerson(actor)
-        guard request.words.utf8.count <= ListService.wordsBytesMax else {
-            throw WireError.invalid("words", "has more than \(ListService.wordsBytesMax) bytes")
-        }
         guard request.limit <= Self.foundMax else {
             throw WireError.invalid("limit", "must be at most \(Self.foundMax)")
         }
@@ -114,7 +111,7 @@ extension ServiceContext {
         inNotes: Bool
     ) async throws -> [(profile: ProfileRecord, identities: [PrincipalID])] {
         guard actor.role.isPerson, limit > 0,
-            text.utf8.count <= ListService.wordsBytesMax
+            text.utf8.count <= RequestLimits.wordsBytesMax
         else { return [] }
         async let holders = profiles(of: identity(typed: text).map { [$0] } ?? [])
         async let inTheirNotes =

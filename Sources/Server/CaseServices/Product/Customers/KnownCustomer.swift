@@ -125,9 +125,7 @@ extension ServiceContext {
     /// `customers.proto` lists.
     func identity(named text: String, _ field: String, by actor: Actor) async throws -> PrincipalID
     {
-        _ = try Result { () throws(RequestError) in
-            try Check.name(text, field, bytesMax: CaseLimits.nameBytesMax)
-        }.mapError { WireError($0) }.get()
+        guard !text.isEmpty else { throw WireError.invalid(field, "is required") }
         if let id = KnownCustomer.profileID(in: text) {
             guard let shard = shard(of: id),
                 let profile = try await query(ReadProfile(id: id), of: shard)

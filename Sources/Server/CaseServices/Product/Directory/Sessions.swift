@@ -37,12 +37,6 @@ extension DirectoryService {
             guard token.kind != .session else {
                 return reply.complete(SignInResponse(opener.text, token.expiresAt))
             }
-            guard request.idempotencyKey.utf8.count <= CaseLimits.keyBytesMax else {
-                throw .invalid(
-                    "idempotency_key",
-                    "has more than \(CaseLimits.keyBytesMax) bytes"
-                )
-            }
             let session = opener.session(
                 key: request.idempotencyKey.isEmpty
                     ? Hex.encode(ServiceContext.randomBytes(16)) : request.idempotencyKey

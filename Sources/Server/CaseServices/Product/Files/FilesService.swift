@@ -42,9 +42,6 @@ struct FilesService: Sendable {
         guard actor.role.isStaff || actor.role == .requester else {
             throw WireError.forbidden(actor.role, needs: "a requester's or staff's token")
         }
-        guard request.content.count <= CaseLimits.fileBytesMax else {
-            throw WireError.filesTooLarge
-        }
         let shard = try await shard(for: request, actor)
         let (isCustomer, holder) = (!actor.role.isStaff, actor.quotaName)
         if isCustomer, context.isShortOfSpace {
@@ -167,9 +164,6 @@ extension ServiceContext {
         of actor: Actor,
         in shard: GroupRoute<ShardMachine>
     ) throws(WireError) -> [Attachment] {
-        guard tokens.count <= CaseLimits.filesMax else {
-            throw .invalid("files", "must be at most \(CaseLimits.filesMax)")
-        }
         let files = try tokens.map { token throws(WireError) in
             let bytes = PageToken.decode(token) ?? []
             let (given, file) = (Array(bytes.prefix(32)), Array(bytes.dropFirst(32)))

@@ -10,7 +10,6 @@ struct SuggestionService: Sendable {
     static let name = "casecluster.v1.Assistant"
 
     private static let limitMax: UInt32 = 20
-    private static let questionsMax = 64
     /// The number of a case's last entries in which the customer's question is looked for.
     private static let entriesMax: UInt64 = 40
 
@@ -69,9 +68,6 @@ struct SuggestionService: Sendable {
     ) async throws -> EvaluateResponse {
         guard actor.role != .requester else {
             throw WireError.forbidden(actor.role, needs: "staff")
-        }
-        guard request.questions.count <= Self.questionsMax else {
-            throw WireError.invalid("questions", "must be at most \(Self.questionsMax)")
         }
         try await context.catchUpDirectory()
         let readable = try await context.articleIndex.articles(for: .staff, context)

@@ -16,10 +16,6 @@ struct MentionService: Sendable {
 
     func register(in router: inout RPCRouter) {
         router.unary(CasesMethods.mentionable) { request, reply in
-            guard request.words.utf8.count <= CaseLimits.nameBytesMax else {
-                let reason = "has more than \(CaseLimits.nameBytesMax) bytes"
-                return reply.fail(RPCStatus(WireError.invalid("words", reason)))
-            }
             inCase(request.caseIDText, reply) { actor, record in
                 let people = people(on: record, matching: request.words, besides: actor.id)
                 reply.complete(MentionableResponse.with { $0.people = people })

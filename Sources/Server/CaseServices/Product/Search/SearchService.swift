@@ -52,7 +52,7 @@ struct SearchService: Sendable {
             ($0.unknownFilters, $0.suggestedFilters) = (plan.unknownFilters, plan.suggestedFilters)
             $0.unsupported = plan.unsupported
         }
-        if plan.words.utf8.count <= ListService.wordsBytesMax { response.words = plan.words }
+        if plan.words.utf8.count <= RequestLimits.wordsBytesMax { response.words = plan.words }
         let isFirst = query.below == nil && !plan.words.isEmpty
         async let customers =
             isFirst

@@ -39,9 +39,6 @@ struct BlockedSenderService: Sendable {
     /// which replicated apply can't.
     private func name(for text: String) throws(WireError) -> String {
         guard !text.isEmpty else { throw .invalid("sender", "is required") }
-        guard text.utf8.count <= CaseLimits.nameBytesMax else {
-            throw .invalid("sender", "has more than \(CaseLimits.nameBytesMax) bytes")
-        }
         let countryCode = context.system.machine.state.settings.countryCode
         return BlockedSenderRecord.name(for: text)
             ?? ContactURI.phone(text, countryCode: countryCode).flatMap(

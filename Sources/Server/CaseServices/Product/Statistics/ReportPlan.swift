@@ -70,7 +70,7 @@ struct ReportPlan: Sendable {
         // The time after the period is read too, because the backlog is known only for the present.
         let starts = slices.map { max(0, $0.start) / Self.quarterSeconds }
         let after = [end / Self.quarterSeconds, StatisticsKey.now]
-        let filter = try Self.filter(of: request)
+        let filter = Self.filter(of: request)
         isByPoint = !request.seriesBy.isEmpty
         let parts = try Self.parts(of: request)
         let points = slices.map(\.point)
@@ -176,19 +176,14 @@ struct ReportPlan: Sendable {
     }
 
     /// Names are not looked up, because a removed queue or agent still has statistics.
-    private static func filter(of request: ReportRequest) throws(WireError) -> StatisticsGroup {
-        func name(_ text: String, _ field: String) throws(WireError) -> String? {
-            guard text.utf8.count <= CaseLimits.nameBytesMax else {
-                throw .invalid(field, "is too long for a name")
-            }
-            return text.isEmpty ? nil : text
-        }
+    private static func filter(of request: ReportRequest) -> StatisticsGroup {
+        func name(_ text: String) -> String? { text.isEmpty ? nil : text }
         return StatisticsGroup(
-            queue: try name(request.queue, "queue").map { QueueID($0) },
-            team: try name(request.team, "team").map { TeamID($0) },
-            agent: try name(request.agent, "agent").map { PrincipalID($0) },
+            queue: name(request.queue).map { QueueID($0) },
+            team: name(request.team).map { TeamID($0) },
+            agent: name(request.agent).map { PrincipalID($0) },
             channel: request.channel,
-            tag: try name(request.tag, "tag")
+            tag: name(request.tag)
         )
     }
 }

@@ -24,10 +24,6 @@ struct FirstMessage {
             request.key.utf8.allSatisfy({ (0x21...0x7E).contains($0) })
         else { throw .invalid("key", "takes 32 to 128 random ASCII characters") }
         text = try state.visitorsText(request.text, "text", isForm: request.form)
-        for (field, value) in [("name", request.name), ("subject", request.subject)]
-        where value.utf8.count > CaseLimits.nameBytesMax {
-            throw .invalid(field, "has more than \(CaseLimits.nameBytesMax) bytes")
-        }
         if request.identity.isEmpty, request.form || !request.address.isEmpty {
             try state.checkReplyAddress(request.address, "address")
         }

@@ -3,8 +3,6 @@ import Primitives
 
 /// A site's word on who its signed-in user is: a JWT (RFC 7519), signed with HS256.
 struct SignedIdentity: Equatable {
-    /// The size limit of a JWT. It leaves room for claims that we don't read.
-    static let bytesMax = 4_096
     /// A site's clock may be this far ahead of ours. `exp` gets no such allowance.
     private static let clockSkewSeconds = 60.0
 
@@ -46,8 +44,7 @@ struct SignedIdentity: Equatable {
     /// - Throws: an error for the field `identity`, which tells the site's developer what is wrong.
     init(_ jwt: String, key: String, at now: Timestamp) throws(RequestError) {
         func refusal(_ reason: String) -> RequestError { RequestError("identity", reason) }
-        let parts = try Check.length(jwt, "identity", bytesMax: Self.bytesMax).utf8
-            .split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+        let parts = jwt.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
         let decoded = parts.compactMap { PageToken.decode(String(decoding: $0, as: UTF8.self)) }
         guard parts.count == 3, decoded.count == 3 else { throw refusal("is not a JWT") }
         guard !key.isEmpty else { throw refusal("can't be checked: the widget has no signing key") }

@@ -16,7 +16,7 @@ struct VisitorService: Sendable {
     /// The size limit of a request. It fits the longest text, a JWT and the tokens of files.
     private static let requestBytesMax = CaseLimits.textBytesMax + (64 << 10)
     /// The size limit of a request for public facts. It fits a JWT.
-    private static let factsBytesMax = 2 * SignedIdentity.bytesMax
+    private static let factsBytesMax = 2 * RequestLimits.valueBytesMax
 
     let accounts: MailAccounts
     let outlooks: ChatOutlooks

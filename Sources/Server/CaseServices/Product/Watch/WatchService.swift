@@ -166,11 +166,7 @@ final class WatchService: ShardListener {
     }
 
     private func decode(_ bytes: [UInt8]) throws(WireError) -> WatchRequest {
-        do {
-            return try WatchRequest(request: bytes, refusal: RPCStatus.invalid)
-        } catch {
-            throw WireError.invalid("request", error.message)
-        }
+        do { return try WatchRequest(checking: bytes) } catch { throw WireError(error) }
     }
 
     private func follow(

@@ -43,10 +43,10 @@ import Testing
         #expect(second.record.copies == ["cia@x.example"])
         let next = Fixture.result(second.record, .comment(mail(to: [])), by: .requester)
         #expect(next.value?.record.copies.isEmpty == true)
-        let many = CopyChoice(added: (0...CaseLimits.copiesMax).map { "\($0)@x.example" })
+        let mistyped = CopyChoice(added: ["cia@x.example", "my password"])
         #expect(
-            step(record, answer, by: .owner, copies: many).refusal
-                == .tooLong(field: "copy_to", limit: UInt32(CaseLimits.copiesMax))
+            step(record, answer, by: .owner, copies: mistyped).refusal
+                == .invalid(field: "copy_to", reason: "item 2 is not an email address")
         )
     }
 

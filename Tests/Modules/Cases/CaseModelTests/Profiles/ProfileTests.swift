@@ -72,8 +72,7 @@ import Testing
 
     @Test(arguments: [
         ProfileChange(name: "two\nlines"), ProfileChange(language: "swedish"),
-        ProfileChange(language: "sv-"),
-        ProfileChange(addNote: String(repeating: "x", count: 2_001)), ProfileChange(removeNote: 7),
+        ProfileChange(language: "sv-"), ProfileChange(removeNote: 7),
     ])
     func aBadValueIsRefused(change: ProfileChange) {
         #expect(throws: CaseRefusal.self) { try run(.change(change)) }

@@ -141,9 +141,6 @@ struct DraftService: Sendable {
         title: String,
         messages: [Prompt.Message]
     ) async throws -> [ArticleRecord] {
-        guard chosen.count <= Prompt.articlesMax else {
-            throw WireError.invalid("articles", "must be at most \(Prompt.articlesMax)")
-        }
         func usable(_ names: [String]) -> [ArticleRecord] {
             let state = context.system.machine.state
             return names.compactMap(state.article).filter { $0.isPublic && !$0.text.isEmpty }

@@ -149,9 +149,6 @@ struct AssistantReportService: Sendable {
 extension AssistanceMark {
     /// The mark of the cases that a request selects.
     fileprivate init(_ request: AssistedCasesRequest) throws(WireError) {
-        guard request.article.utf8.count <= Article.nameBytesMax else {
-            throw .invalid("article", "is too long for an article's ID")
-        }
         switch (request.kind, request.reason) {
         case (nil, _): throw .invalid("kind", "is required")
         case (.handedOver, let reason?) where request.article.isEmpty: self.init(reason)

@@ -1,0 +1,1117 @@
+// Written by Protocol/generate from casecluster/v1. Do not edit.
+
+import Primitives
+
+/// The limits of requests' fields, from `Size` and `Items` in options.proto.
+package enum RequestLimits {
+    package static let languageBytesMax = 35
+    package static let slugBytesMax = 64
+    package static let articleNameBytesMax = 100
+    package static let phraseBytesMax = 100
+    package static let displayNameBytesMax = 256
+    package static let wordsBytesMax = 256
+    package static let nameBytesMax = 320
+    package static let keyBytesMax = 1000
+    package static let lineBytesMax = 1024
+    package static let profileNoteBytesMax = 2000
+    package static let urlBytesMax = 2048
+    package static let valueBytesMax = 4096
+    package static let savedReplyBytesMax = 8192
+    package static let articleBytesMax = 16384
+    package static let tokenBytesMax = 16384
+    package static let textBytesMax = 262144
+    package static let recordBytesMax = 1048576
+    package static let fileBytesMax = 26214400
+    package static let mailBytesMax = 37748736
+    package static let shortListMax = 32
+    package static let listMax = 64
+    package static let longListMax = 1024
+    package static let deskListsMax = 2
+    package static let suggestionsMax = 3
+    package static let deskCountsMax = 10
+    package static let stepsMax = 10
+    package static let serviceLevelsMax = 15
+    package static let contactsMax = 16
+    package static let copiesMax = 20
+    package static let filesMax = 20
+    package static let countsMax = 50
+    package static let fieldsMax = 64
+    package static let recipientsMax = 64
+    package static let tagsMax = 64
+    package static let alternativesMax = 100
+    package static let choicesMax = 200
+    package static let holidaysMax = 200
+    package static let linksMax = 256
+    package static let questionsMax = 1000
+}
+
+extension AddQuestionRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.question.utf8.count, "question", max: 1024)
+    }
+}
+
+extension AgentAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.agent.utf8.count, "agent", max: 320)
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+    }
+}
+
+extension Article {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 100)
+        try LimitCheck.size(self.title.utf8.count, "title", max: 256)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 16384)
+        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+        try LimitCheck.items(self.questions.count, "questions", max: 1000)
+        try LimitCheck.sizes(self.questions, "questions", max: 1024) { $0.utf8.count }
+        try LimitCheck.size(self.changedBy.utf8.count, "changed_by", max: 320)
+        try LimitCheck.size(self.changedByName.utf8.count, "changed_by_name", max: 320)
+        try LimitCheck.time(self.changedAtMs, "changed_at")
+    }
+}
+
+extension ArticleReference {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.id.utf8.count, "id", max: 320)
+        try LimitCheck.size(self.title.utf8.count, "title", max: 1024)
+    }
+}
+
+extension ArticleUse {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.message(self.article, "article")
+        try LimitCheck.items(self.offered.count, "offered", max: 3)
+        try LimitCheck.messages(self.offered, "offered")
+        try LimitCheck.items(self.suggested.count, "suggested", max: 3)
+        try LimitCheck.sizes(self.suggested, "suggested", max: 320) { $0.utf8.count }
+    }
+}
+
+extension ArticleVersionsRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+    }
+}
+
+extension AssistedCasesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.article.utf8.count, "article", max: 100)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
+extension AuthorizeRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.code.utf8.count, "code", max: 16384)
+        try LimitCheck.size(self.state.utf8.count, "state", max: 16384)
+    }
+}
+
+extension BackupTarget {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.location.utf8.count, "location", max: 4096)
+        try LimitCheck.size(self.endpoint.utf8.count, "endpoint", max: 2048)
+        try LimitCheck.size(self.region.utf8.count, "region", max: 320)
+        try LimitCheck.size(self.accessKey.utf8.count, "access_key", max: 4096)
+    }
+}
+
+extension BeginRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
+        try LimitCheck.size(self.key.utf8.count, "key", max: 320)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.identity.utf8.count, "identity", max: 4096)
+        try LimitCheck.size(self.subject.utf8.count, "subject", max: 320)
+        try LimitCheck.items(self.files.count, "files", max: 20)
+        try LimitCheck.sizes(self.files, "files", max: 16384) { $0.utf8.count }
+        try LimitCheck.size(self.language.utf8.count, "language", max: 1024)
+        try LimitCheck.size(self.page.utf8.count, "page", max: 262144)
+    }
+}
+
+extension BlockedSenderRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.sender.utf8.count, "sender", max: 320)
+    }
+}
+
+extension CaseLink {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension ChangeCustomerRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
+        try LimitCheck.size(self.name?.utf8.count ?? 0, "name", max: 320)
+        try LimitCheck.size(self.company?.utf8.count ?? 0, "company", max: 320)
+        try LimitCheck.size(self.language?.utf8.count ?? 0, "language", max: 35)
+        try LimitCheck.items(self.addIdentities.count, "add_identities", max: 16)
+        try LimitCheck.sizes(self.addIdentities, "add_identities", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.removeIdentities.count, "remove_identities", max: 16)
+        try LimitCheck.sizes(self.removeIdentities, "remove_identities", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.addNote.utf8.count, "add_note", max: 2000)
+    }
+}
+
+extension ChecksumsRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.items(self.shards.count, "shards", max: 1024)
+    }
+}
+
+extension CountRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.items(self.lists.count, "lists", max: 50)
+        try LimitCheck.messages(self.lists, "lists")
+    }
+}
+
+extension CreateBackupRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.message(self.target, "target")
+        try LimitCheck.size(self.secret.utf8.count, "secret", max: 4096)
+        try LimitCheck.size(self.key.utf8.count, "key", max: 4096)
+        try LimitCheck.size(self.sessionToken.utf8.count, "session_token", max: 16384)
+    }
+}
+
+extension CreateRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.title.utf8.count, "title", max: 1024)
+        try LimitCheck.message(self.requester, "requester")
+        try LimitCheck.items(self.channelInfo.count, "channel_info", max: 64)
+        try LimitCheck.messages(self.channelInfo, "channel_info")
+        try LimitCheck.size(self.message.utf8.count, "message", max: 262144)
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.items(self.tags.count, "tags", max: 64)
+        try LimitCheck.sizes(self.tags, "tags", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.fields.count, "fields", max: 64)
+        try LimitCheck.messages(self.fields, "fields")
+        try LimitCheck.items(self.links.count, "links", max: 256)
+        try LimitCheck.messages(self.links, "links")
+        try LimitCheck.items(self.files.count, "files", max: 20)
+        try LimitCheck.sizes(self.files, "files", max: 16384) { $0.utf8.count }
+        try LimitCheck.items(self.copyTo.count, "copy_to", max: 20)
+        try LimitCheck.sizes(self.copyTo, "copy_to", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.bcc.count, "bcc", max: 20)
+        try LimitCheck.sizes(self.bcc, "bcc", max: 320) { $0.utf8.count }
+    }
+}
+
+extension CustomField {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 64)
+        try LimitCheck.size(self.displayName.utf8.count, "display_name", max: 256)
+        try LimitCheck.items(self.choices.count, "choices", max: 200)
+        try LimitCheck.sizes(self.choices, "choices", max: 256) { $0.utf8.count }
+    }
+}
+
+extension DecommissionRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.node.utf8.count, "node", max: 320)
+    }
+}
+
+extension DescribeWidgetRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
+        try LimitCheck.size(self.identity.utf8.count, "identity", max: 4096)
+    }
+}
+
+extension DeskRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.items(self.lists.count, "lists", max: 2)
+        try LimitCheck.messages(self.lists, "lists")
+        try LimitCheck.items(self.counts.count, "counts", max: 10)
+        try LimitCheck.messages(self.counts, "counts")
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.message(self.perQueue, "per_queue")
+    }
+}
+
+extension DraftRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.items(self.articles.count, "articles", max: 3)
+        try LimitCheck.sizes(self.articles, "articles", max: 320) { $0.utf8.count }
+    }
+}
+
+extension EraseCustomerRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 1024)
+    }
+}
+
+extension EscalateAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+        try LimitCheck.message(self.target, "target")
+        try LimitCheck.size(self.summary.utf8.count, "summary", max: 262144)
+    }
+}
+
+extension EscalationTarget {
+    public func checkLimits() throws(RequestFault) {
+        if case .queue(let value) = self { try LimitCheck.size(value.rawValue.utf8.count, "queue", max: 320) }
+        if case .team(let value) = self { try LimitCheck.size(value.rawValue.utf8.count, "team", max: 320) }
+    }
+}
+
+extension EvaluateRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.items(self.questions.count, "questions", max: 64)
+        try LimitCheck.messages(self.questions, "questions")
+    }
+}
+
+extension ExecuteRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.items(self.copyTo.count, "copy_to", max: 20)
+        try LimitCheck.sizes(self.copyTo, "copy_to", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.without.count, "without", max: 20)
+        try LimitCheck.sizes(self.without, "without", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.files.count, "files", max: 20)
+        try LimitCheck.sizes(self.files, "files", max: 16384) { $0.utf8.count }
+        try LimitCheck.items(self.bcc.count, "bcc", max: 20)
+        try LimitCheck.sizes(self.bcc, "bcc", max: 320) { $0.utf8.count }
+        try LimitCheck.message(self.articles, "articles")
+        switch self.action {
+        case .comment(let value): try LimitCheck.message(value, "comment")
+        case .scheduleReply(let value): try LimitCheck.message(value, "schedule_reply")
+        case .note(let value): try LimitCheck.message(value, "note")
+        case .draft(let value): try LimitCheck.message(value, "draft")
+        case .requestInfo(let value): try LimitCheck.message(value, "request_info")
+        case .forward(let value): try LimitCheck.message(value, "forward")
+        case .submitSurvey(let value): try LimitCheck.message(value, "submit_survey")
+        case .assign(let value): try LimitCheck.message(value, "assign")
+        case .decline(let value): try LimitCheck.message(value, "decline")
+        case .assignToMe(let value): try LimitCheck.message(value, "assign_to_me")
+        case .escalate(let value): try LimitCheck.message(value, "escalate")
+        case .transferToQueue(let value): try LimitCheck.message(value, "transfer_to_queue")
+        case .transferToAgent(let value): try LimitCheck.message(value, "transfer_to_agent")
+        case .reassign(let value): try LimitCheck.message(value, "reassign")
+        case .park(let value): try LimitCheck.message(value, "park")
+        case .waitForExternal(let value): try LimitCheck.message(value, "wait_for_external")
+        case .proposeSolution(let value): try LimitCheck.message(value, "propose_solution")
+        case .acceptSolution(let value): try LimitCheck.message(value, "accept_solution")
+        case .rejectSolution(let value): try LimitCheck.message(value, "reject_solution")
+        case .reopen(let value): try LimitCheck.message(value, "reopen")
+        case .close(let value): try LimitCheck.message(value, "close")
+        case .delete(let value): try LimitCheck.message(value, "delete")
+        case .erase(let value): try LimitCheck.message(value, "erase")
+        case .update(let value): try LimitCheck.message(value, "update")
+        case .addTag(let value): try LimitCheck.message(value, "add_tag")
+        case .removeTag(let value): try LimitCheck.message(value, "remove_tag")
+        case .link(let value): try LimitCheck.message(value, "link")
+        case .markSender(let value): try LimitCheck.message(value, "mark_sender")
+        case .merge(let value): try LimitCheck.message(value, "merge")
+        case .review(let value): try LimitCheck.message(value, "review")
+        default: break
+        }
+    }
+}
+
+extension ExternalWait {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.party.utf8.count, "party", max: 320)
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+    }
+}
+
+extension FindCustomersRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+    }
+}
+
+extension ForwardAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.to.utf8.count, "to", max: 320)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+    }
+}
+
+extension GetArticleRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+    }
+}
+
+extension GetCustomerRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
+extension GetFileRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension GetRawRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension GetRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension HereRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension HistoryRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension ImportMailboxRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.imports.utf8.count, "imports", max: 320)
+    }
+}
+
+extension InviteRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+    }
+}
+
+extension IssueTokenRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.principal.utf8.count, "principal", max: 320)
+        try LimitCheck.size(self.lifetime.utf8.count, "lifetime", max: 320)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+    }
+}
+
+extension KnownQuestion {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.size(self.article.utf8.count, "article", max: 320)
+    }
+}
+
+extension ListArticlesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.words.utf8.count, "words", max: 262144)
+    }
+}
+
+extension ListDirectoryRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.after.utf8.count, "after", max: 320)
+    }
+}
+
+extension ListRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.items(self.statuses.count, "statuses", max: 32)
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.size(self.team.utf8.count, "team", max: 320)
+        try LimitCheck.size(self.owner.utf8.count, "owner", max: 320)
+        try LimitCheck.size(self.requester.utf8.count, "requester", max: 320)
+        try LimitCheck.size(self.tag.utf8.count, "tag", max: 320)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+        try LimitCheck.items(self.priorities.count, "priorities", max: 32)
+        try LimitCheck.time(self.changedSinceMs, "changed_since")
+        try LimitCheck.size(self.needsHelpFrom.utf8.count, "needs_help_from", max: 320)
+        try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+    }
+}
+
+extension MacroSteps {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.items(self.addTags.count, "add_tags", max: 10)
+        try LimitCheck.sizes(self.addTags, "add_tags", max: 256) { $0.utf8.count }
+        try LimitCheck.items(self.removeTags.count, "remove_tags", max: 10)
+        try LimitCheck.sizes(self.removeTags, "remove_tags", max: 256) { $0.utf8.count }
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+    }
+}
+
+extension MailProvider {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.size(self.authorizeURL.utf8.count, "authorize_url", max: 2048)
+        try LimitCheck.size(self.tokenURL.utf8.count, "token_url", max: 2048)
+        try LimitCheck.size(self.scopes.utf8.count, "scopes", max: 4096)
+        try LimitCheck.size(self.imap.utf8.count, "imap", max: 2048)
+        try LimitCheck.size(self.smtp.utf8.count, "smtp", max: 2048)
+        try LimitCheck.size(self.clientID.utf8.count, "client_id", max: 4096)
+    }
+}
+
+extension Mailbox {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.size(self.imap.utf8.count, "imap", max: 2048)
+        try LimitCheck.size(self.smtp.utf8.count, "smtp", max: 2048)
+        try LimitCheck.size(self.user.utf8.count, "user", max: 320)
+        try LimitCheck.size(self.provider.utf8.count, "provider", max: 320)
+        try LimitCheck.time(self.connectedAtMs, "connected_at")
+        try LimitCheck.size(self.problem.utf8.count, "problem", max: 262144)
+        try LimitCheck.size(self.smtpUser.utf8.count, "smtp_user", max: 320)
+        try LimitCheck.size(self.imports.utf8.count, "imports", max: 320)
+    }
+}
+
+extension MarkSeenRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension MentionableRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.size(self.words.utf8.count, "words", max: 320)
+    }
+}
+
+extension MergeAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.intoText.utf8.count, "into", max: 320)
+    }
+}
+
+extension MergeCustomersRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
+        try LimitCheck.size(self.other.utf8.count, "other", max: 320)
+    }
+}
+
+extension NameRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+    }
+}
+
+extension NamedValue {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.value.utf8.count, "value", max: 4096)
+    }
+}
+
+extension NewSigningKeyRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
+    }
+}
+
+extension OpenLinkRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.secret.utf8.count, "secret", max: 4096)
+        try LimitCheck.size(self.browserSecret.utf8.count, "browser_secret", max: 320)
+    }
+}
+
+extension ParkAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+        try LimitCheck.time(self.untilMs, "until")
+    }
+}
+
+extension PreviewEmailRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.items(self.settings.count, "settings", max: 64)
+        try LimitCheck.messages(self.settings, "settings")
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+    }
+}
+
+extension Principal {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.displayName.utf8.count, "display_name", max: 256)
+        try LimitCheck.items(self.teams.count, "teams", max: 64)
+        try LimitCheck.sizes(self.teams, "teams", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.queues.count, "queues", max: 64)
+        try LimitCheck.sizes(self.queues, "queues", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.addresses.count, "addresses", max: 16)
+        try LimitCheck.sizes(self.addresses, "addresses", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.phones.count, "phones", max: 16)
+        try LimitCheck.sizes(self.phones, "phones", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.onlyCase.utf8.count, "only_case", max: 320)
+        try LimitCheck.items(self.skills.count, "skills", max: 32)
+        try LimitCheck.sizes(self.skills, "skills", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.centre.utf8.count, "centre", max: 320)
+        try LimitCheck.size(self.draftKey.count, "draft_key", max: 16384)
+        try LimitCheck.size(self.switchedBy.utf8.count, "switched_by", max: 320)
+        try LimitCheck.time(self.switchedAtMs, "switched_at")
+        try LimitCheck.items(self.problems.count, "problems", max: 1024)
+        try LimitCheck.messages(self.problems, "problems")
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
+        try LimitCheck.time(self.sessionRenewedUntilMs, "session_renewed_until")
+        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+    }
+}
+
+extension Problem {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.subject.utf8.count, "subject", max: 1024)
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+    }
+}
+
+extension PutArticleRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.article, "article")
+    }
+}
+
+extension PutFieldRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.field, "field")
+    }
+}
+
+extension PutMailboxRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.message(self.mailbox, "mailbox")
+        try LimitCheck.size(self.password.utf8.count, "password", max: 4096)
+        try LimitCheck.size(self.redirectUri.utf8.count, "redirect_uri", max: 2048)
+        try LimitCheck.size(self.smtpPassword.utf8.count, "smtp_password", max: 4096)
+    }
+}
+
+extension PutPrincipalRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.principal, "principal")
+    }
+}
+
+extension PutProviderRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.message(self.provider, "provider")
+        try LimitCheck.size(self.clientSecret.utf8.count, "client_secret", max: 4096)
+    }
+}
+
+extension PutQueueRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.queue, "queue")
+    }
+}
+
+extension PutReplyRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.reply, "reply")
+    }
+}
+
+extension PutTeamRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.team, "team")
+    }
+}
+
+extension PutTriggerRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.trigger, "trigger")
+    }
+}
+
+extension PutViewRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.view, "view")
+        try LimitCheck.size(self.replaces.utf8.count, "replaces", max: 320)
+    }
+}
+
+extension PutWebhookRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.webhook, "webhook")
+    }
+}
+
+extension PutWidgetRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.widget, "widget")
+    }
+}
+
+extension QuestionAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+    }
+}
+
+extension Queue {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.team.utf8.count, "team", max: 320)
+        try LimitCheck.size(self.displayName.utf8.count, "display_name", max: 256)
+        try LimitCheck.items(self.addresses.count, "addresses", max: 64)
+        try LimitCheck.sizes(self.addresses, "addresses", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.signature.utf8.count, "signature", max: 4096)
+        try LimitCheck.items(self.skills.count, "skills", max: 32)
+        try LimitCheck.sizes(self.skills, "skills", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.offerTime.utf8.count, "offer_time", max: 320)
+        try LimitCheck.items(self.serviceLevels.count, "service_levels", max: 15)
+        try LimitCheck.sizes(self.serviceLevels, "service_levels", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.hours.utf8.count, "hours", max: 1024)
+        try LimitCheck.items(self.holidays.count, "holidays", max: 200)
+        try LimitCheck.sizes(self.holidays, "holidays", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.zone.utf8.count, "zone", max: 320)
+        try LimitCheck.size(self.absentTime.utf8.count, "absent_time", max: 320)
+        try LimitCheck.size(self.remindAfter.utf8.count, "remind_after", max: 320)
+        try LimitCheck.size(self.reminder.utf8.count, "reminder", max: 1024)
+        try LimitCheck.size(self.silenceAfter.utf8.count, "silence_after", max: 320)
+        try LimitCheck.items(self.helpers.count, "helpers", max: 32)
+        try LimitCheck.sizes(self.helpers, "helpers", max: 320) { $0.utf8.count }
+    }
+}
+
+extension QueueAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+    }
+}
+
+extension ReadMentionRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension ReadPublicArticleRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.id.utf8.count, "id", max: 320)
+    }
+}
+
+extension ReadmitRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.node.utf8.count, "node", max: 320)
+    }
+}
+
+extension ReasonAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+    }
+}
+
+extension RemoveViewRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+    }
+}
+
+extension SavedReply {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 8192)
+        try LimitCheck.message(self.steps, "steps")
+    }
+}
+
+extension ReportRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.firstDay.utf8.count, "first_day", max: 320)
+        try LimitCheck.size(self.lastDay.utf8.count, "last_day", max: 320)
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.size(self.team.utf8.count, "team", max: 320)
+        try LimitCheck.size(self.agent.utf8.count, "agent", max: 320)
+        try LimitCheck.size(self.tag.utf8.count, "tag", max: 320)
+        try LimitCheck.items(self.seriesBy.count, "series_by", max: 32)
+    }
+}
+
+extension RequestLinkRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
+        try LimitCheck.size(self.browserSecret.utf8.count, "browser_secret", max: 320)
+        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+    }
+}
+
+extension Requester {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.principal.rawValue.utf8.count, "principal", max: 320)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.phone.utf8.count, "phone", max: 320)
+    }
+}
+
+extension RescueFileRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.content.utf8.count, "content", max: 1048576)
+    }
+}
+
+extension RestoreRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.subject.utf8.count, "subject", max: 320)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+    }
+}
+
+extension RetryMailsRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension Review {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.remarks.utf8.count, "remarks", max: 4096)
+    }
+}
+
+extension SamplesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+    }
+}
+
+extension SavedView {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.items(self.statuses.count, "statuses", max: 32)
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.size(self.owner.utf8.count, "owner", max: 320)
+        try LimitCheck.size(self.tag.utf8.count, "tag", max: 320)
+        try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+    }
+}
+
+extension ScheduleAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.time(self.sendAtMs, "send_at")
+    }
+}
+
+extension SearchPublicArticlesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+    }
+}
+
+extension SearchRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.query.utf8.count, "query", max: 262144)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
+extension SendLineRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.items(self.files.count, "files", max: 20)
+        try LimitCheck.sizes(self.files, "files", max: 16384) { $0.utf8.count }
+    }
+}
+
+extension Sender {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+    }
+}
+
+extension SetEmailNotificationsRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+    }
+}
+
+extension SetPresenceRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+    }
+}
+
+extension SetSettingRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.value.utf8.count, "value", max: 4096)
+    }
+}
+
+extension SetSettingsRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.items(self.settings.count, "settings", max: 64)
+        try LimitCheck.messages(self.settings, "settings")
+        try LimitCheck.items(self.expected.count, "expected", max: 64)
+        try LimitCheck.messages(self.expected, "expected")
+    }
+}
+
+extension SetUpRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.secret.utf8.count, "secret", max: 4096)
+        try LimitCheck.size(self.displayName.utf8.count, "display_name", max: 256)
+        try LimitCheck.size(self.email.utf8.count, "email", max: 320)
+        try LimitCheck.size(self.company.utf8.count, "company", max: 320)
+        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+        try LimitCheck.size(self.zone.utf8.count, "zone", max: 320)
+        try LimitCheck.size(self.queueName.utf8.count, "queue_name", max: 320)
+    }
+}
+
+extension SignInRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+    }
+}
+
+extension SignOutRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+    }
+}
+
+extension SkipEventRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.eventID.utf8.count, "event_id", max: 320)
+    }
+}
+
+extension SolutionAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.note.utf8.count, "note", max: 262144)
+        try LimitCheck.size(self.message.utf8.count, "message", max: 262144)
+    }
+}
+
+extension SubmitRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.size(self.voicemail.count, "voicemail", max: 26214400)
+        switch self.contact {
+        case .mail(let value): try LimitCheck.size(value.count, "mail", max: 37748736)
+        case .chat(let value): try LimitCheck.size(value.count, "chat", max: 1048576)
+        case .call(let value): try LimitCheck.size(value.count, "call", max: 1048576)
+        default: break
+        }
+    }
+}
+
+extension SuggestRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension SummarizeRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension Survey {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+    }
+}
+
+extension TagAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 320)
+    }
+}
+
+extension TakeAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.from.utf8.count, "from", max: 320)
+    }
+}
+
+extension Team {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.displayName.utf8.count, "display_name", max: 256)
+    }
+}
+
+extension TestMailboxRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.address.utf8.count, "address", max: 320)
+        try LimitCheck.size(self.replyTo.utf8.count, "reply_to", max: 320)
+        try LimitCheck.size(self.key.utf8.count, "key", max: 1000)
+    }
+}
+
+extension TestTriggerRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.message(self.trigger, "trigger")
+    }
+}
+
+extension TextAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+    }
+}
+
+extension Trigger {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.items(self.from.count, "from", max: 100)
+        try LimitCheck.sizes(self.from, "from", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.to.count, "to", max: 100)
+        try LimitCheck.sizes(self.to, "to", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.channels.count, "channels", max: 32)
+        try LimitCheck.items(self.words.count, "words", max: 100)
+        try LimitCheck.sizes(self.words, "words", max: 100) { $0.utf8.count }
+        try LimitCheck.size(self.header.utf8.count, "header", max: 100)
+        try LimitCheck.size(self.headerValue.utf8.count, "header_value", max: 100)
+        try LimitCheck.items(self.companies.count, "companies", max: 100)
+        try LimitCheck.sizes(self.companies, "companies", max: 256) { $0.utf8.count }
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.items(self.tags.count, "tags", max: 10)
+        try LimitCheck.sizes(self.tags, "tags", max: 256) { $0.utf8.count }
+        try LimitCheck.items(self.fields.count, "fields", max: 10)
+        try LimitCheck.messages(self.fields, "fields")
+        try LimitCheck.size(self.acknowledgement.utf8.count, "acknowledgement", max: 320)
+    }
+}
+
+extension UndoCustomerMergeRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
+    }
+}
+
+extension UpdateAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.title?.utf8.count ?? 0, "title", max: 1024)
+        try LimitCheck.size(self.requesterName?.utf8.count ?? 0, "requester_name", max: 320)
+        try LimitCheck.size(self.requesterAddress?.utf8.count ?? 0, "requester_address", max: 320)
+        try LimitCheck.size(self.requesterPhone?.utf8.count ?? 0, "requester_phone", max: 320)
+        try LimitCheck.items(self.fields.count, "fields", max: 64)
+        try LimitCheck.messages(self.fields, "fields")
+    }
+}
+
+extension UpgradeRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+    }
+}
+
+extension UploadRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.size(self.createKey.utf8.count, "create_key", max: 1000)
+        try LimitCheck.size(self.fileName.utf8.count, "file_name", max: 4096)
+        try LimitCheck.size(self.content.count, "content", max: 26214400)
+    }
+}
+
+extension VerifyRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+    }
+}
+
+extension WatchRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.resumeToken.utf8.count, "resume_token", max: 16384)
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.message(self.list, "list")
+    }
+}
+
+extension Webhook {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.size(self.url.utf8.count, "url", max: 2048)
+        try LimitCheck.size(self.principal.utf8.count, "principal", max: 320)
+        try LimitCheck.items(self.events.count, "events", max: 32)
+        try LimitCheck.sizes(self.events, "events", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.problem.utf8.count, "problem", max: 262144)
+        try LimitCheck.time(self.secretRenewedAtMs, "secret_renewed_at")
+        try LimitCheck.size(self.lastSkipped.utf8.count, "last_skipped", max: 320)
+    }
+}
+
+extension WebhookRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+    }
+}
+
+extension WebhookSecretRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+    }
+}
+
+extension Widget {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 64)
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.items(self.sites.count, "sites", max: 32)
+        try LimitCheck.sizes(self.sites, "sites", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.colour.utf8.count, "colour", max: 320)
+        try LimitCheck.size(self.greeting.utf8.count, "greeting", max: 1024)
+        try LimitCheck.size(self.privacyLink.utf8.count, "privacy_link", max: 1024)
+        try LimitCheck.time(self.keyMadeAtMs, "key_made_at")
+    }
+}
