@@ -79,6 +79,10 @@ package enum SystemLimits {
     package static let viewsMax = 100_000
     /// The maximum number of articles. Every node has all of them in memory, with their index.
     package static let articlesMax = 500
+    /// The number of articles from which an agent may add one only within `articlesOfAgentMax`.
+    package static let articlesOpenMax = 400
+    /// An agent's share of the last places: the number of articles that they were the last to change.
+    package static let articlesOfAgentMax = 10
     /// The maximum size in bytes of an article's text and example questions together.
     package static let articleBytesMax = 2 * Article.textBytesMax
     /// The maximum number of an article's example questions.
@@ -115,7 +119,8 @@ package enum SystemLimits {
     /// The maximum number of browser sessions per principal. A further sign-in ends the oldest
     /// session.
     package static let sessionsPerPrincipalMax = 16
-    /// The maximum total number of sessions (about 20 MB of memory).
+    /// The total number of sessions (about 20 MB of memory) from which a sign-in replaces the
+    /// principal's oldest session. Only a principal without any adds to it then.
     package static let sessionsMax = 100_000
     /// The lifetime of a session. A user who signed in with a one-time link needs a new link
     /// afterwards.
@@ -128,7 +133,8 @@ package enum SystemLimits {
     /// The maximum size of an RPC method name in bytes.
     package static let methodBytesMax = 128
     /// The maximum number of results stored under idempotency keys, enough for one command per
-    /// second for a day. At the limit, commands with new keys are refused until old results expire.
+    /// second for a day. At the limit, new keys are refused to the callers who have at least an
+    /// equal share, until old results expire.
     package static let resultsMax = 100_000
     /// The maximum number of expired idempotency results that each command removes. A command adds
     /// at most one result, so removing several shrinks a backlog. The number is small so that

@@ -40,7 +40,12 @@ extension SystemState {
             return known.requestHash == scope.requestHash ? known.result : .refused(.keyReused)
         }
         dropExpiredResults()
-        guard results.count < SystemLimits.resultsMax else {
+        let holder = SHA256Digest(hashing: Array(scope.principal.rawValue.utf8)).prefix64
+        guard results.hasCapacity(for: holder, limit: SystemLimits.resultsMax) else {
+            // A thief may have used up the keys of the only admin. A repeated revocation does no harm.
+            if case .revokeToken = stamped.command {
+                return execute(stamped, index: index, term: term)
+            }
             return .refused(
                 .tooMany(field: "idempotency keys", limit: UInt32(SystemLimits.resultsMax))
             )
@@ -52,7 +57,8 @@ extension SystemState {
                     digest: digest,
                     requestHash: scope.requestHash,
                     at: meta.now,
-                    result: result.withoutInput
+                    result: result.withoutInput,
+                    holder: holder
                 )
             )
         )
@@ -94,7 +100,7 @@ extension SystemState {
             if let epoch = stamped.command.epoch { try check(epoch, term: term) }
             if let condition = stamped.condition { try check(condition, for: stamped.command) }
             try checkOwnAccess(stamped.command, by: stamped.by)
-            let row = stamped.by == nil ? nil : auditedRow(of: stamped.command)
+            let row = isAudited(stamped) ? auditedRow(of: stamped.command) : nil
             let role = stamped.by.flatMap { principal($0)?.role } ?? .system
             let subject = try perform(
                 stamped.command,

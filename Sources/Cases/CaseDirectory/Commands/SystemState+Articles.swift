@@ -21,6 +21,12 @@ extension SystemState {
         try new.validate(in: self)
         try checkCapacity(for: new)
         let old = self.article(new.name)
+        if old == nil, articleTable.count >= SystemLimits.articlesOpenMax, let author,
+            principal(author)?.mayPublish == false
+        {
+            let own = articleTable.count(where: { $0.changedBy == author })
+            try Validation.count(own + 1, max: SystemLimits.articlesOfAgentMax, field: "articles")
+        }
         if new.version != 0, new.version != old?.version {
             guard let old else { throw .notFound(field: "article.name", id: new.name) }
             throw .articleChanged(current: old.version)

@@ -33,6 +33,9 @@ extension SystemState {
             )
         }
         entry.hasEmailNotifications = isOn
+        // A customer gets no notifications. A change would only raise the directory's version, and so
+        // let them make every admin's open form stale.
+        guard entry.role != .requester else { return id.rawValue }
         if !language.isEmpty { entry.language = language }
         return try put(entry, index: index)
     }

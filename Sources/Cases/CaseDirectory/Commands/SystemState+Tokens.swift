@@ -150,13 +150,12 @@ extension SystemState {
         try checkNew(token)
         let held = tokens(of: entry.id).filter { $0.kind == .session }
         var dropped = held.filter { !$0.isLive(at: meta.now) }
-        if held.count - dropped.count >= SystemLimits.sessionsPerPrincipalMax,
+        // While the table is full, each principal's share is one session, so everybody can sign in.
+        let isFull = sessionCount - dropped.count >= SystemLimits.sessionsMax
+        if isFull || held.count - dropped.count >= SystemLimits.sessionsPerPrincipalMax,
             let oldest = held.oldest(at: meta.now)
         {
             dropped.append(oldest)
-        }
-        guard sessionCount - dropped.count < SystemLimits.sessionsMax else {
-            throw .tooMany(field: "sessions", limit: UInt32(SystemLimits.sessionsMax))
         }
         for session in dropped { erase(.token(session)) }
         if opener.kind == .signIn {

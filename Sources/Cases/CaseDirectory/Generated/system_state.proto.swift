@@ -1515,20 +1515,25 @@ package struct RememberedResult: Hashable, Sendable, ProtoMessage {
     package var requestHash: SHA256Digest
     package var at: Timestamp
     package var result: SystemResult
+    /// The first 8 bytes of the SHA-256 of the caller's name. It tells whose share the key counts toward.
+    package var holder: UInt64
 
     package init(
         digest: SHA256Digest,
         requestHash: SHA256Digest,
         at: Timestamp,
-        result: SystemResult
+        result: SystemResult,
+        holder: UInt64 = 0
     ) {
         self.digest = digest
         self.requestHash = requestHash
         self.at = at
         self.result = result
+        self.holder = holder
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.holder)
         writer.plain(4, self.result)
         writer.plain(3, self.at)
         writer.plain(2, self.requestHash)
@@ -1540,6 +1545,7 @@ package struct RememberedResult: Hashable, Sendable, ProtoMessage {
         self.requestHash = try reader.plain(2)
         self.at = try reader.plain(3)
         self.result = try reader.plain(4)
+        self.holder = try reader.plain(5)
     }
 }
 

@@ -68,6 +68,14 @@ struct AuditedRow {
 }
 
 extension SystemState {
+    /// False for the cluster's own commands, for all of a customer's, and for a person's own
+    /// preferences. The audit log drops its oldest entries, so these could erase what an admin did.
+    func isAudited(_ stamped: StampedSystemCommand) -> Bool {
+        guard let by = stamped.by, principal(by)?.role != .requester else { return false }
+        guard case .setEmailNotifications(let id, _, _) = stamped.command else { return true }
+        return TextKey(id.rawValue) != TextKey(by.rawValue)
+    }
+
     /// Returns the row that a user's command changes, as it is now. Nil for commands that are not
     /// audited, such as the frequent presence updates.
     func auditedRow(of command: SystemCommand) -> AuditedRow? {

@@ -10,6 +10,8 @@ struct ResultMemory: Sendable {
     /// removed.
     private var order: [SortKey] = []
     private var head = 0
+    /// The number of results of each `RememberedResult.holder` that has any.
+    private var held: [UInt64: Int] = [:]
 
     private struct SortKey: Hashable, Sendable {
         var at: Timestamp
@@ -32,6 +34,13 @@ struct ResultMemory: Sendable {
 
     subscript(digest: SHA256Digest) -> RememberedResult? { byDigest[digest] }
 
+    /// Whether the holder may add a result. A full table refuses only those who have at least an
+    /// equal share of `limit`, so one caller can't lock the others out.
+    func hasCapacity(for holder: UInt64, limit: Int) -> Bool {
+        guard count >= limit, let own = held[holder] else { return true }
+        return own < limit / held.count
+    }
+
     /// The result that expires first.
     var oldest: RememberedResult? {
         head < order.count ? byDigest[order[head].digest] : nil
@@ -40,6 +49,7 @@ struct ResultMemory: Sendable {
     mutating func insert(_ result: RememberedResult) {
         remove(result.digest)
         byDigest[result.digest] = result
+        held[result.holder, default: 0] += 1
         let key = SortKey(at: result.at, digest: result.digest)
         order.insert(key, at: position(of: key))
         assert(order.count - head == byDigest.count)
@@ -47,6 +57,7 @@ struct ResultMemory: Sendable {
 
     mutating func remove(_ digest: SHA256Digest) {
         guard let known = byDigest.removeValue(forKey: digest) else { return }
+        held[known.holder] = held[known.holder].flatMap { $0 > 1 ? $0 - 1 : nil }
         let position = position(of: SortKey(at: known.at, digest: digest))
         assert(order[position].digest == digest)
         if position == head {

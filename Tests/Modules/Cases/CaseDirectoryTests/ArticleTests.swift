@@ -117,6 +117,20 @@ import Testing
         cluster.must(put { ($0.name, $0.text) = ("a0", "Changed") })
     }
 
+    @Test mutating func oneAgentCannotTakeTheLastPlaces() {
+        let bo = PrincipalID("bo")
+        cluster.must(.putPrincipal(.agent("bo")))
+        for number in 0..<SystemLimits.articlesOpenMax {
+            let command = put { $0.name = "a\(number)" }
+            #expect(cluster.apply(command, by: eva).refusal == nil)
+        }
+        let (more, changed) = (put { $0.name = "more" }, put { ($0.name, $0.text) = ("a0", "New") })
+        #expect(cluster.apply(more, by: eva).refusal == .tooMany(field: "articles", limit: 10))
+        #expect(cluster.apply(changed, by: eva).refusal == nil)
+        #expect(cluster.apply(more, by: bo).refusal == nil)
+        #expect(cluster.apply(.putArticle(lamp), by: sam).refusal == nil)
+    }
+
     @Test func everyTitleGivesAValidNameOfItsOwn() {
         #expect(Article.name(for: "Var är mitt paket?") == "var-ar-mitt-paket")
         #expect(Article.name(for: "Refund_not_showing_up?") == "refund_not_showing_up")

@@ -64,6 +64,54 @@ import Testing
         #expect(cluster.rows.keys.count { $0.kind == kind } == 4)
     }
 
+    /// Returns a cluster whose table of results is full of one principal's keys.
+    private func filled(by name: String) -> TestCluster {
+        var cluster = TestCluster.founded()
+        let token = NewToken(
+            id: "t-eve",
+            secretHash: TestCluster.hash("eve"),
+            principal: PrincipalID("eve")
+        )
+        cluster.must(.putPrincipal(.agent("eve")), .putPrincipal(.agent("bo")), .issueToken(token))
+        let holder = TestCluster.hash(name).prefix64
+        for number in 0..<SystemLimits.resultsMax {
+            cluster.advance(TimeSpan(milliseconds: 1))
+            let result = RememberedResult(
+                digest: TestCluster.hash("\(number)"),
+                requestHash: .zero,
+                at: cluster.now,
+                result: .refused(.keyReused),
+                holder: holder
+            )
+            cluster.state.results.insert(result)
+        }
+        return cluster
+    }
+
+    @Test func aFullTableRefusesOnlyCallersAboveTheirShare() {
+        var cluster = filled(by: "eve")
+        func goAway(_ name: String, key: String) -> SystemRefusal? {
+            let id = PrincipalID(name)
+            let scope = IdempotencyScope(principal: id, method: "/m", key: key, requestHash: .zero)
+            return cluster.apply(.setPresence(id, .away), by: id, scope: scope).refusal
+        }
+        #expect(goAway("eve", key: "1") == .tooMany(field: "idempotency keys", limit: 100_000))
+        #expect(goAway("bo", key: "1") == nil && goAway("bo", key: "2") == nil)
+        #expect(cluster.ask(team, key: "1").refusal == nil)
+        #expect(cluster.ask(.revokeToken("t-eve"), key: "2").refusal == nil)
+        #expect(cluster.ask(team, key: "2", content: "other").refusal == .keyReused)
+        #expect(goAway("eve", key: "1") != nil)
+        cluster.advance(.days(1))
+        #expect(goAway("eve", key: "1") == nil)
+    }
+
+    @Test func anAdminWhoseKeysAreUsedUpCanStillRevokeAToken() {
+        var cluster = filled(by: TestCluster.admin.rawValue)
+        #expect(cluster.ask(team, key: "1").refusal != nil)
+        #expect(cluster.ask(.revokeToken("t-eve"), key: "2").refusal == nil)
+        #expect(cluster.state.token(ofHash: TestCluster.hash("eve"))?.revokedAt != nil)
+    }
+
     @Test func badScopes() {
         var cluster = TestCluster.founded()
         func scope(_ principal: String, _ method: String, _ key: String) -> IdempotencyScope {

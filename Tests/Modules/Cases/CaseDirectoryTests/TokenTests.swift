@@ -28,6 +28,33 @@ import Testing
         )
     }
 
+    @Test(.long) func aFullTableOfSessionsLeavesEverybodyOne() {
+        var cluster = TestCluster.founded()
+        let end = cluster.now + .days(1)
+        func session(_ id: String, of principal: PrincipalID) -> NewToken {
+            NewToken(
+                id: id,
+                secretHash: TestCluster.hash(id),
+                principal: principal,
+                expiresAt: end,
+                kind: .session,
+                begunWith: "t-root"
+            )
+        }
+        for number in 0..<SystemLimits.sessionsMax {
+            let new = session("s\(number)", of: PrincipalID("c\(number)"))
+            let token = cluster.state.accessToken(new, role: .requester)
+            cluster.state.mutations = []
+            cluster.state.store(.token(token))
+        }
+        cluster.state.mutations = []
+        for id in ["first", "second"] {
+            cluster.must(.beginSession(session(id, of: TestCluster.admin)))
+            let held = cluster.state.tokens(of: TestCluster.admin).filter { $0.kind == .session }
+            #expect(held.map(\.id) == [id])
+        }
+    }
+
     @Test func tokenYieldsIdentityAndRights() {
         var cluster = cluster()
         cluster.must(.issueToken(token("t1")))
