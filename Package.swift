@@ -334,8 +334,8 @@ let moduleTests = [
         "Tests/Modules/Server/CaseServicesTests",
         uses: [
             "CaseAPI", "CaseDirectory", "CaseModel", "CaseRuntime", "CaseServices", "CaseStore",
-            "DirectorySupport", "Mail", "NextVersion", "Primitives", "RPC", "RPCServer", "RaftCore",
-            "ReplicaStore", "ShardRuntime", "TestSupport", "TestTraits",
+            "DirectorySupport", "HTTP2Server", "Mail", "NextVersion", "Primitives", "RPC",
+            "RPCServer", "RaftCore", "ReplicaStore", "ShardRuntime", "TestSupport", "TestTraits",
         ]
     ),
     suite(

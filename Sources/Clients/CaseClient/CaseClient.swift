@@ -20,6 +20,8 @@ public final class CaseClient: Sendable {
     /// The configuration passed to the initializer.
     public let configuration: CaseClientConfiguration
     let nodes: Nodes
+    /// Returns the network address of the browser that a call is made for, unless its options name one.
+    let sender: @Sendable () -> HostAddress?
     private let executor: EventLoopTaskExecutor
     private let random: Mutex<any RandomNumberGenerator & Sendable>
     /// Caches call metadata by token, because a program makes most calls with the same few tokens.
@@ -66,8 +68,18 @@ public final class CaseClient: Sendable {
         self.init(configuration, Nodes(local: channel))
     }
 
-    private init(_ configuration: CaseClientConfiguration, _ nodes: Nodes) {
+    /// Returns a local client whose calls come from the network address that `sender` returns.
+    package func forwarding(_ sender: @escaping @Sendable () -> HostAddress?) -> CaseClient {
+        CaseClient(configuration, nodes, sender: sender)
+    }
+
+    private init(
+        _ configuration: CaseClientConfiguration,
+        _ nodes: Nodes,
+        sender: @escaping @Sendable () -> HostAddress? = { nil }
+    ) {
         (self.configuration, self.nodes) = (configuration, nodes)
+        self.sender = sender
         executor = EventLoopTaskExecutor(nodes.eventLoop)
         random = Mutex(configuration.random)
     }

@@ -71,7 +71,10 @@ package final class DeskServer: Service {
     /// Starts listening.
     /// - Throws: an error if the address cannot be bound or the TLS files cannot be used.
     package init(_ configuration: Configuration, logger: Logger) async throws {
-        let client = configuration.makeClient()
+        // Customers' budgets and the audit log need the browser's address, not this node's.
+        let client = configuration.makeClient().forwarding {
+            HTTP1Connection.current?.senderAddress
+        }
         let tls = try configuration.tls.map { files in
             var settings = TLSConfiguration.server(
                 certificate: .file(files.certificate),

@@ -32,7 +32,7 @@ struct Stage: Sendable {
         precondition(!clients.isEmpty && agentCount > 0)
         let client = clients[0]
         // Raise the rate limits, because a few principals generate the load of many users.
-        for rate in ["staff-rate", "requester-rate"] {
+        for rate in ["staff-rate", "requester-rate", "requester-budget"] {
             try await client.cluster.setSetting(rate, to: "1000000")
         }
         let team = "bench-\(run)"

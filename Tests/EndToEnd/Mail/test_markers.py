@@ -288,7 +288,7 @@ def set_up(trial, relay):
     cluster = trial.cluster
     cluster.start([1], "--shards", "2")
     for line in ["team add help", "queue add help --team help --address help@example.com", "queue add other --team help",
-                 "settings set default-queue help", "settings set requester-rate 10000",
+                 "settings set default-queue help", "settings set requester-rate 10000", "settings set requester-budget 1000",
                  f"field add order --display-name {trial.marker()}", f"field add plan --choice {trial.marker()} --choice {trial.marker()}",
                  f"settings set mail-relay {relay.url}",
                  f"settings set desk-address http://{cluster.address(1, DESK)}",

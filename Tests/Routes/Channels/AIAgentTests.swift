@@ -72,7 +72,7 @@ private struct Turn: Equatable {
                 "desk-address": "https://desk.example.com", "ai-chat-wait": "1m",
                 "visitor-cases": "300", "chat-email-delay": "1h",
                 "trusted-mail-server": "mx.example.com", "requester-rate": "100000",
-                "staff-rate": "100000",
+                "staff-rate": "100000", "requester-budget": "1000",
             ]
             for (name, value) in settings { try await node.set(name, to: value) }
             node.beginHour()

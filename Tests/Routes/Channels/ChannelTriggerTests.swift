@@ -189,7 +189,9 @@ import Testing
 
     private func predict(_ count: Int) async throws {
         try await withNight { centre, node in
-            for limit in ["staff-rate", "requester-rate", "visitor-cases", "widget-cases"] {
+            for limit in [
+                "staff-rate", "requester-rate", "requester-budget", "visitor-cases", "widget-cases",
+            ] {
                 try await node.set(limit, to: "100000")
             }
             try await centre.ctl("customer set bo@kund.example --company Zythum")

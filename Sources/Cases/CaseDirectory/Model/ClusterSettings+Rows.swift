@@ -78,6 +78,14 @@ extension ClusterSettings {
             { assign(rate($1), to: &$0.requesterRate) }
         ),
         row(
+            "requester-budget",
+            "a number from 1 to 1000000",
+            "2",
+            "Megabytes an hour that each requester may send on a node, without attachments. A change counts as at least 1 kB, a new case as 33.",
+            { String($0.requesterBudget) },
+            { assign(rate($1), to: &$0.requesterBudget) }
+        ),
+        row(
             "trusted-proxies",
             "addresses or networks, as 10.0.0.0/8, with spaces between them, or nothing",
             "",

@@ -29,6 +29,8 @@ package struct ClusterSettings: Hashable, Sendable {
     package internal(set) var staffRate: Int64 = 2_000
     /// The rate limit for each requester, in calls per second per node.
     package internal(set) var requesterRate: Int64 = 50
+    /// The limit for each requester's messages and other changes, in MiB per hour per node.
+    package internal(set) var requesterBudget: Int64 = 2
 
     /// The load balancers that are believed about a browser's address, as `AddressRange` reads them.
     package internal(set) var trustedProxies: [String] = []

@@ -78,7 +78,7 @@ extension CaseClient {
         staleness: RPCMetadata? = nil
     ) async throws(CaseClientError) -> RPCReply {
         var request = request
-        request.sender = options.sender
+        request.sender = options.sender ?? sender()
         let identity = try identity(options.token ?? configuration.token)
         let metadata = staleness.map { identity.plain.merging($0) } ?? identity.plain
         // Stale reads may go to any node.

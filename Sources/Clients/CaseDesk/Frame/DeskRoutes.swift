@@ -142,6 +142,7 @@ struct DeskRoutes: Sendable {
     /// Returns true if the error is about the user's input and should be shown beside the form.
     static func isForms(_ error: CaseClientError) -> Bool {
         error.refused || error.code == .invalidArgument || error.code == .alreadyExists
+            || error.kind == .visitorLimit
     }
 
     static func status(of error: CaseClientError) -> HTTPResponse.Status {

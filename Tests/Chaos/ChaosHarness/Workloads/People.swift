@@ -36,6 +36,8 @@ enum People {
             "reopen-window",
             to: "\(Timing.reopenWindowMilliseconds / 1_000)s"
         )
+        // A few requesters stand for many.
+        try await admin.cluster.setSetting("requester-budget", to: "1000000")
         // A named plan has no timers, and measures the cluster without the nightly job.
         if cluster.options.namedPlan == nil {
             try await admin.cluster.setSetting("night", to: "every 5s")

@@ -13,7 +13,8 @@ import Testing
             rendered == [
                 "reopen-window=7d", "night=02:00", "zone=Etc/UTC", "key-retention=1d",
                 "feed-retention=7d", "default-queue=default", "country-code=", "staff-rate=2000",
-                "requester-rate=50", "trusted-proxies=", "visitor-cases=10", "widget-cases=300",
+                "requester-rate=50", "requester-budget=2",
+                "trusted-proxies=", "visitor-cases=10", "widget-cases=300",
                 "visitor-lines=30", "visitor-line-bytes=4096", "mail-relay=", "desk-address=",
                 "centre-name=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",

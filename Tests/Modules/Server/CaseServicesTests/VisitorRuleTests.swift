@@ -101,17 +101,6 @@ import Testing
         #expect(begin("e", at: 0, from: "x") == "ok")
     }
 
-    @Test func theChatsOfOneAddressShareALimitOfLines() throws {
-        func isRepeat(_ line: Int, from network: String = "x") throws -> Bool {
-            let chat = Actor(id: PrincipalID("visitor:\(line)"), role: .requester, origin: network)
-            let digest = SHA256Digest(hashing: Array("\(line)".utf8))
-            return try limits.admitLine(digest, of: chat, settings)
-        }
-        for line in 0..<60 { #expect(try !isRepeat(line)) }
-        #expect(throws: (any Error).self) { try isRepeat(60) }
-        #expect(try isRepeat(59) && !isRepeat(60, from: "y"))
-    }
-
     @Test func strangersCannotLockSignedVisitorsOut() {
         for id in ["a", "b", "c"] { #expect(begin(id, at: 0, from: id) == "ok") }
         for id in ["d", "e", "f"] { #expect(begin(id, at: 0, from: "x") == "widget-cases 3600") }

@@ -172,6 +172,12 @@ extension SettingsData {
             setting("staff-rate", t("Limit for each teammate or channel"), rate),
             setting("requester-rate", t("Limit for each customer"), rate),
             setting(
+                "requester-budget",
+                t("Storage for each customer"),
+                NumberControl(1...1_000_000, unit: t("MB an hour")),
+                hint: t("Counts messages and new cases, but no attachments or emails.")
+            ),
+            setting(
                 "private-webhooks",
                 t("Let webhooks reach private networks"),
                 Toggle(on: "on", off: "off"),

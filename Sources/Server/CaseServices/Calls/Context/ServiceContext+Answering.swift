@@ -27,7 +27,7 @@ extension ServiceContext {
             authorization: header,
             toSignIn: call.path == DirectoryMethods.signIn.path
         )
-        actor.origin = actor.isVisitor ? callerNetwork(call) : call.peer.address
+        actor.origin = actor.isUnregistered ? callerNetwork(call) : call.peer.address
         return actor
     }
 

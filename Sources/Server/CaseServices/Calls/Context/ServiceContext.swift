@@ -28,7 +28,7 @@ package final class ServiceContext: Sendable {
     package let isAlive: @Sendable (NodeID) -> Bool
     let readJobs = Atomic(0)
     let callers = KnownCallers()
-    let rates = CallRates()
+    let budgets = Budgets()
     let visitorLimits = VisitorLimits()
     /// The memory for customers' requests while they arrive: a quarter of that for all connections.
     let customerRequests = ArrivalBudget(bytesMax: 64 << 20, shareBytes: Features.contactBytesMax)
@@ -85,6 +85,8 @@ package final class ServiceContext: Sendable {
 
     /// Returns the idempotency scope of a call. A call without a key gets a random one, so it
     /// cannot be retried safely.
+    ///
+    /// Every command of a customer needs a scope, so this is where their budget is charged.
     func scope(
         _ actor: Actor,
         _ method: String,
@@ -97,11 +99,19 @@ package final class ServiceContext: Sendable {
         let key = request.idempotencyKey
         var plain = request
         plain.idempotencyKey = ""
+        let bytes = plain.encodedBytes
+        if actor.role == .requester {
+            try chargeStorage(
+                bytes: bytes.count + key.utf8.count,
+                isNewCase: request is CreateRequest,
+                to: actor.payer
+            )
+        }
         return IdempotencyScope(
             principal: actor.id,
             method: method,
             key: key.isEmpty ? Hex.encode(Self.randomBytes(16)) : key,
-            requestHash: SHA256Digest(hashing: plain.encodedBytes)
+            requestHash: SHA256Digest(hashing: bytes)
         )
     }
 

@@ -11,9 +11,8 @@ import ShardRuntime
 /// Implements `casecluster.v1.Cases/Upload`. A file is stored in the same shard as the case that it
 /// will be attached to.
 struct FilesService: Sendable {
-    /// The upload rate limit per customer and node, about 100 MiB an hour. A customer may use the
-    /// hourly amount in one burst. All plus addresses of a mailbox are one customer.
-    private static let customerKibibytesPerSecond: Int64 = 29
+    /// A customer's uploads in an hour on one node, in KiB. They may use all of it at once.
+    private static let customerKibibytes: Int64 = 100 << 10
     /// The maximum number of waiting uploads, counted separately for staff and customers. Each
     /// waiting upload holds its whole file in memory.
     private static let waitingMax = 2
@@ -32,7 +31,6 @@ struct FilesService: Sendable {
 
     let cases: CasesService
     private let turns = KeyedLock()
-    private let allowances = CallRates(burstSeconds: 3_600)
 
     @Sendable func upload(
         _ request: UploadRequest,
@@ -43,7 +41,7 @@ struct FilesService: Sendable {
             throw WireError.forbidden(actor.role, needs: "a requester's or staff's token")
         }
         let shard = try await shard(for: request, actor)
-        let (isCustomer, holder) = (!actor.role.isStaff, actor.quotaName)
+        let (isCustomer, holder) = (!actor.role.isStaff, actor.payer.name)
         if isCustomer, context.isShortOfSpace {
             throw WireError.attachmentCapacityExceeded(
                 "no files can be accepted just now: try again later"
@@ -56,11 +54,10 @@ struct FilesService: Sendable {
         try await enter(turn, waitingMax: Self.waitingMax)
         defer { turns.leave(turn) }
         if isCustomer,
-            let wait = allowances.take(
-                holder,
-                cost: Int64(max(request.content.count, Self.countedBytesMin) >> 10),
-                perSecond: Self.customerKibibytesPerSecond,
-                now: Int64(SystemClock.monotonicNanoseconds())
+            let wait = context.budgets.uploads.charge(
+                Int64(max(request.content.count, Self.countedBytesMin) >> 10),
+                to: actor.payer,
+                of: Self.customerKibibytes
             )
         {
             // Clients don't retry this error. The desk would hold the file in memory while it

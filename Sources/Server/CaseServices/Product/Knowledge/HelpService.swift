@@ -16,8 +16,6 @@ struct HelpService: Sendable {
     private static let excerptSourceBytes = 1_024
     /// A call counts as this many ordinary ones, because a search or a list costs more.
     private static let callCost: Int64 = 2
-    /// All readers of one node together have the rate of this many requesters.
-    private static let readersOfNode: Int64 = 10
 
     let context: ServiceContext
 
@@ -78,19 +76,11 @@ struct HelpService: Sendable {
         return context.system.machine.state
     }
 
-    /// Limits each network address, and then all of them together. The limits are apart from those
-    /// of `VisitorService`, so that reading never keeps a visitor from writing.
     private func admit(_ call: RPCContext) -> RPCRouter.Admission {
         let rate = context.system.machine.state.settings.requesterRate
-        let now = Int64(SystemClock.monotonicNanoseconds())
-        let limits = [
-            ("help for \(context.callerNetwork(call))", rate),
-            ("help for all", rate * Self.readersOfNode),
-        ]
-        for (name, rate) in limits {
-            if let wait = context.rates.take(name, cost: Self.callCost, perSecond: rate, now: now) {
-                return .refused(RPCStatus(WireError.tooManyCalls(retryAfterMilliseconds: wait)))
-            }
+        let reader = Budget.Payer(name: context.callerNetwork(call), network: nil)
+        if let wait = context.budgets.reading.charge(Self.callCost, to: reader, of: rate) {
+            return .refused(RPCStatus(WireError.tooManyCalls(retryAfterMilliseconds: wait)))
         }
         return .granted(.anonymous)
     }

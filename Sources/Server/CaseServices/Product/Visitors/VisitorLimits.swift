@@ -14,7 +14,7 @@ final class VisitorLimits: Sendable {
         /// By network address, and by signed-in user.
         var visitors = SlidingWindow(span: .seconds(600))
         var widgets = SlidingWindow(span: .seconds(3_600))
-        /// By chat, and by network address.
+        /// By chat.
         var lines = SlidingWindow(span: .seconds(60))
     }
 
@@ -77,27 +77,20 @@ final class VisitorLimits: Sendable {
         .map(WireError.visitorCases)
     }
 
-    /// Counts a visitor's line, or throws the refusal. A token lasts for months, so a network
-    /// address can gather many chats. Together they get the lines of `visitor-cases` chats.
+    /// Counts a visitor's line, or throws the refusal.
     /// - Returns: true if the line with this `id` has been counted before, and so is not again.
     func admitLine(
         _ id: SHA256Digest,
         of visitor: Actor,
         _ settings: ClusterSettings
     ) throws(WireError) -> Bool {
-        let now = milliseconds()
-        let limits = [
-            (visitor.id.rawValue, settings.visitorLines),
-            (visitor.origin, settings.visitorLines * settings.visitorCases),
-        ]
+        let (now, chat) = (milliseconds(), visitor.id.rawValue)
         return try windows.withLock { windows throws(WireError) in
-            for (name, limit) in limits {
-                if let wait = windows.lines.wait(for: id, of: name, limit, now) {
-                    throw .limit("visitor-lines", "too many messages in a minute", wait)
-                }
+            if let wait = windows.lines.wait(for: id, of: chat, settings.visitorLines, now) {
+                throw .limit("visitor-lines", "too many messages in a minute", wait)
             }
-            let isRepeat = windows.lines.has(id, of: visitor.id.rawValue)
-            for (name, _) in limits { windows.lines.count(id, of: name, now) }
+            let isRepeat = windows.lines.has(id, of: chat)
+            windows.lines.count(id, of: chat, now)
             return isRepeat
         }
     }

@@ -92,6 +92,8 @@ struct VisitorService: Sendable {
             let uploader = Actor(id: first.visitor, role: .requester)
             let files = try context.files(request.files, of: uploader, in: shard)
             var new = try await admit(first, from: network)
+            // The setting `visitor-cases` counts the case itself.
+            try context.chargeStorage(bytes: request.encodedBytes.count, to: .stranger(at: network))
             await context.runTriggers(on: &new)
             var command = context.command(
                 Self.intake(isForm: request.form, from: network),
@@ -131,13 +133,8 @@ struct VisitorService: Sendable {
         let (network, settings) = (
             context.callerNetwork(call), context.system.machine.state.settings
         )
-        let wait = context.rates.take(
-            "network \(network)",
-            cost: 1,
-            perSecond: settings.requesterRate,
-            now: Int64(SystemClock.monotonicNanoseconds())
-        )
-        if let wait {
+        let payer = Budget.Payer.stranger(at: network)
+        if let wait = context.budgets.calls.charge(1, to: payer, of: settings.requesterRate) {
             let refusal = context.visitorLimits.refusal(for: network, settings)
             return .refused(RPCStatus(refusal ?? .tooManyCalls(retryAfterMilliseconds: wait)))
         }

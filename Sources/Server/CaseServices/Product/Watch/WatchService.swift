@@ -191,7 +191,7 @@ final class WatchService: ShardListener {
                 holder,
                 isCustomer: actor.role == .requester,
                 limit: limit,
-                network: actor.isVisitor ? actor.origin : nil
+                network: actor.role == .requester ? actor.payer.name : nil
             )
         }
         waker.set(id, only: filter.only, to: stream)

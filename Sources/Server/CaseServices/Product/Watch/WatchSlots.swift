@@ -26,14 +26,15 @@ struct WatchSlots {
     private var slots: [UInt64: Slot] = [:]
     /// Each caller's watch IDs, oldest first.
     private var callers: [PrincipalID: [UInt64]] = [:]
-    /// The number of visitors' watches from each network address.
+    /// The number of watches of each customer, or of each network address's visitors.
     private var networks: [String: Int] = [:]
 
     var count: Int { slots.count }
 
     /// Registers a watch. Returns its ID, and the ID of a watch to evict if a limit is exceeded. At
     /// the node's limit, customers' watches are evicted first, so a customer's new watch may itself
-    /// be evicted. `network` is a visitor's address: the one with the most watches gives way first.
+    /// be evicted. `network` names the customer, or a visitor's address: the one with the most watches
+    /// gives way first.
     mutating func begin(
         _ caller: PrincipalID,
         isCustomer: Bool,

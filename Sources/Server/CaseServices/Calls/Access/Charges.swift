@@ -7,15 +7,18 @@ import RPC
 import RPCServer
 import ShardRuntime
 
-// The settings `staff-rate` and `requester-rate` limit each principal's calls per second. All
-// tokens and connections of a principal share one limit.
+// Charges calls to their callers' `Budgets`. All tokens, links, sessions and connections of a
+// caller share one budget.
 extension ServiceContext {
     /// An expensive call counts as this many ordinary calls toward the rate limit. Queries to all
     /// shards are expensive. So are sign-ins, because each one causes a replicated write that
     /// nothing else throttles.
     private static let dearCost: Int64 = 10
-    /// All visitors of one network address together have the rate of this many requesters.
-    private static let visitorsOfNetwork: Int64 = 10
+    /// The least charge for a request that may be stored, in KiB: its idempotency key and its entries.
+    private static let keyKibibytes: Int64 = 1
+    /// The further charge for a new case, in KiB. It is more than the case takes on disk, because
+    /// each one takes an agent's time.
+    private static let caseKibibytes: Int64 = 32
     private static let dearMethods: Set<String> = [
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
         CasesMethods.desk.path, DirectoryMethods.signIn.path, CustomersMethods.get.path,
@@ -57,27 +60,61 @@ extension ServiceContext {
         }
         let settings = system.machine.version.state.settings
         let cost = Self.dearMethods.contains(call.path) ? Self.dearCost : 1
-        func charge(_ name: String, perSecond: Int64) throws(WireError) {
-            let now = Int64(SystemClock.monotonicNanoseconds())
-            if let wait = rates.take(name, cost: cost, perSecond: perSecond, now: now) {
-                throw .tooManyCalls(retryAfterMilliseconds: wait)
-            }
-        }
         let rate = actor.role == .requester ? settings.requesterRate : settings.staffRate
-        try charge(actor.id.rawValue, perSecond: rate)
-        if actor.isVisitor {
-            try charge("visitors of \(actor.quotaName)", perSecond: rate * Self.visitorsOfNetwork)
+        var payer = actor.payer
+        // Each chat has a rate of its own, so that one can't stall the others of its network.
+        if actor.isVisitor { payer.name = actor.id.rawValue }
+        if let wait = budgets.calls.charge(cost, to: payer, of: rate) {
+            throw .tooManyCalls(retryAfterMilliseconds: wait)
         }
         if actor.role == .requester {
-            call.countRequest(in: customerRequests, for: actor.quotaName)
+            call.countRequest(in: customerRequests, for: actor.payer.name)
         }
+    }
+
+    /// Charges a customer's request of `bytes` bytes before it is proposed. The charge stands
+    /// whatever the outcome, because the log and the table of keys hold a refused request too.
+    func chargeStorage(
+        bytes: Int,
+        isNewCase: Bool = false,
+        to payer: Budget.Payer
+    ) throws(WireError) {
+        let cost = Int64(bytes >> 10) + Self.keyKibibytes + (isNewCase ? Self.caseKibibytes : 0)
+        let amount = system.machine.state.settings.requesterBudget << 10
+        guard let wait = budgets.storage.charge(cost, to: payer, of: amount) else { return }
+        // Clients don't retry this code, so the customer learns of the refusal at once.
+        throw WireError(
+            code: WireError.Code.failedPrecondition,
+            kind: .visitorLimit,
+            field: "requester-budget",
+            message:
+                "too much was sent in a short time (setting requester-budget): "
+                + "try again in \(wait / 1_000 + 1) s",
+            retryAfterMilliseconds: UInt32(clamping: wait)
+        )
+    }
+}
+
+extension Budget.Payer {
+    /// A visitor, or a caller without a token. Only their network address tells them apart.
+    static func stranger(at network: String) -> Self {
+        Self(name: "network \(network)", network: network)
     }
 }
 
 extension Actor {
-    /// The name under which a customer's bytes are counted. A visitor can have a new id for the
-    /// asking, so theirs is their network address.
-    var quotaName: String { isVisitor ? "network \(origin)" : ContactURI.quotaName(id.rawValue) }
+    /// True for a customer whom no admin has added: a visitor, or the holder of an emailed link. One
+    /// person can be many of these, so their `origin` is the network address that pays for all.
+    var isUnregistered: Bool {
+        isVisitor || role == .requester && id.rawValue.utf8.starts(with: "mailto:".utf8)
+    }
+
+    var payer: Budget.Payer {
+        guard isUnregistered else { return Budget.Payer(name: id.rawValue, network: nil) }
+        return isVisitor
+            ? .stranger(at: origin)
+            : Budget.Payer(name: ContactURI.quotaName(id.rawValue), network: origin)
+    }
 }
 
 extension WireError {
