@@ -1,0 +1,173 @@
+"""The limits that the .proto files declare. The requests are made from Google's descriptors, so a new field is tested by itself."""
+import collections
+import json
+import secrets
+import urllib.request
+
+import grpc
+import pytest
+from google.protobuf import json_format, message_factory
+
+from cluster import DESK, ROOT, contents
+from crm import Api
+
+ROLES = ["agent", "supervisor", "reviewer", "ai-agent", "intake"]
+MARKER = "never-stored."
+YEAR_2200 = 7_258_118_400_000
+# One caller sends the files and emails of many megabytes.
+SHARED_BYTES_MAX = 1 << 20
+# The request that these calls may send as a whole is no larger than one of its fields.
+SMALL_CALLS = {("Search", "text"), ("CheckRescueFile", "content")}
+
+# A field, and a function that sets it in a request: to its limit, or with `beyond` to one more.
+Probe = collections.namedtuple("Probe", "field kind limit fill")
+
+
+def probes(message, options, prefix="", reach=lambda request: request):
+    def value(field, size):
+        text = (MARKER * (size // len(MARKER) + 1))[:size]
+        return text if field.type == field.TYPE_STRING else text.encode()
+
+    def of(field):
+        name, declared = prefix + field.name, field.GetOptions().Extensions
+        size, items = declared[options.max_size], declared[options.max_items]
+
+        def held(request):
+            return getattr(reach(request), field.name)
+
+        def put(request, new):
+            held(request).append(new) if field.is_repeated else setattr(reach(request), field.name, new)
+
+        def lengthen(request, beyond):
+            held(request).extend([message_factory.GetMessageClass(field.message_type)() if field.message_type else value(field, 1) if size else 1]
+                                 * (items + beyond))
+
+        if field.is_repeated:
+            assert items, f"{field.full_name} has no limit"
+            yield Probe(name, "too-many", items, lengthen)
+            name += "[0]"
+        if field.type in (field.TYPE_STRING, field.TYPE_BYTES):
+            assert size, f"{field.full_name} has no limit"
+            yield Probe(name, "too-long", size, lambda request, beyond: put(request, value(field, size + beyond)))
+        elif declared[options.client].startswith("Date"):
+            yield Probe(name, "invalid-request", 2199, lambda request, beyond: put(request, YEAR_2200 - 1 + beyond))
+        elif field.message_type:
+            yield from probes(field.message_type, options, name + ".", (lambda request: held(request).add()) if field.is_repeated else held)
+
+    for field in message.fields:
+        yield from of(field)
+
+
+def complete(message):
+    """Sets the enumerations without which a message can't be decoded."""
+    for field in message.DESCRIPTOR.fields:
+        if field.message_type:
+            held = getattr(message, field.name)
+            for inner in held if field.is_repeated else [held] * message.HasField(field.name):
+                complete(inner)
+        elif field.enum_type and not field.is_repeated and not field.has_presence:
+            setattr(message, field.name, 1)
+    return message
+
+
+class Calls:
+    """All methods of the clients' services, over gRPC."""
+
+    def __init__(self, cluster, protocol):
+        self.options, self.detail = protocol("v1.options_pb2"), protocol("v1.model_pb2").ErrorDetail
+        files = [protocol(f"v1.{file.stem}_pb2").DESCRIPTOR for file in sorted(ROOT.glob("Protocol/casecluster/v1/*.proto")) if file.stem != "peer"]
+        self.methods = [method for file in files for service in file.services_by_name.values() for method in service.methods]
+        self.channel = grpc.insecure_channel(cluster.address(1), [("grpc.enable_http_proxy", 0)])
+
+    def requests(self, method, beyond, limit_max=SHARED_BYTES_MAX):
+        for probe in probes(method.input_type, self.options):
+            if probe.limit <= limit_max:
+                request = message_factory.GetMessageClass(method.input_type)()
+                probe.fill(request, beyond)
+                yield probe, complete(request)
+
+    def error(self, method, request, token):
+        """Returns the code, message and detail of the call's error. The code is OK if there is none."""
+        call = self.channel.unary_stream(f"/{method.containing_service.full_name}/{method.name}")(
+            request.SerializeToString(), metadata=[("authorization", f"Bearer {token}")] * bool(token), timeout=60)
+        try:
+            next(call)
+            call.cancel()
+        except grpc.RpcError:
+            return call.code(), call.details(), self.detail.FromString(dict(call.trailing_metadata()).get("casecluster-error-bin", b""))
+        return grpc.StatusCode.OK, "", self.detail()
+
+
+@pytest.fixture
+def tokens(cluster):
+    """A node, and the token of each kind of caller."""
+    cluster.start([1], "--shards", "1")
+    admin = Api(cluster, "admin")
+    admin("Cluster/SetSettings", settings=[{"name": name, "value": "1000000"} for name in ("staff-rate", "requester-rate")])
+    admin("Directory/PutWidget", widget={"name": "shop"})
+    found = {"admin": admin.token, "stranger": None}
+    for role in [*ROLES, "requester"]:
+        admin("Directory/PutPrincipal", principal={"name": role, "role": "ROLE_" + role.upper().replace("-", "_")})
+        found[role] = admin("Directory/IssueToken", principal=role)["secret"]
+    found["visitor"] = Api(cluster, None)("Visitors/Begin", widget="shop", key=secrets.token_hex(16), text="Hello")["token"]
+    return found
+
+
+def is_stored(cluster, text, folder=""):
+    return any(text.encode() in contents(path) for path in cluster.work.glob(f"data-1/{folder}**/*") if path.is_file())
+
+
+def test_every_field_beyond_its_limit_is_refused_for_every_caller_and_reaches_no_file(cluster, tokens, protocol):
+    calls, checked = Calls(cluster, protocol), set()
+    for who, token in tokens.items():
+        for method in calls.methods:
+            for probe, request in calls.requests(method, beyond=1, limit_max=2**32 if who == "supervisor" else SHARED_BYTES_MAX):
+                code, message, detail = calls.error(method, request, token)
+                if code in (grpc.StatusCode.UNAUTHENTICATED, grpc.StatusCode.PERMISSION_DENIED) and who in ("stranger", "visitor", "intake"):
+                    break  # The node does not read this caller's request.
+                where = (who, method.full_name, probe.field, code, message)
+                if (method.name, probe.field) in SMALL_CALLS:
+                    assert code == grpc.StatusCode.RESOURCE_EXHAUSTED, where
+                    continue
+                assert (code, detail.kind, detail.field, detail.limit) == (grpc.StatusCode.INVALID_ARGUMENT, probe.kind, probe.field, probe.limit), where
+                assert probe.field in message and str(probe.limit) in message and MARKER not in message, where
+                checked.add(who)
+    assert checked == set(tokens)
+    assert not is_stored(cluster, MARKER)
+
+
+def test_every_field_at_its_limit_passes_the_check(cluster, tokens, protocol):
+    calls = Calls(cluster, protocol)
+    for method in calls.methods:
+        for probe, request in calls.requests(method, beyond=0):
+            assert calls.error(method, request, tokens["reviewer"])[2].limit == 0, (method.full_name, probe.field)
+
+
+def test_json_has_the_same_limits_and_openapi_shows_them(cluster, tokens, protocol):
+    calls, api = Calls(cluster, protocol), Api(cluster, "admin")
+    for method in calls.methods:
+        if method.name in ("Create", "Execute", "PutQueue"):
+            for probe, request in calls.requests(method, beyond=1):
+                status, error = api.send(f"{method.containing_service.name}/{method.name}", json_format.MessageToDict(request))
+                detail = error["details"][0]["debug"]
+                assert (status, detail["kind"], detail["field"], detail["limit"]) == (400, probe.kind, probe.field, probe.limit)
+    schemas = json.load(urllib.request.urlopen(f"http://{cluster.address(1, DESK)}/openapi.json"))["components"]["schemas"]
+    copies = schemas["ExecuteRequest"]["properties"]["copyTo"]
+    assert (copies["maxItems"], copies["items"]["maxLength"]) == (20, 320)
+
+
+def test_a_stored_refusal_holds_nothing_of_the_request(cluster, tokens):
+    customer, admin = Api(cluster, None), Api(cluster, "admin")
+    customer.token = tokens["requester"]
+    own = customer("Cases/Create", message="It is dark.")["caseId"]
+    for api, call, request in [
+        (customer, "Cases/Execute", {"caseId": own, "comment": {"text": MARKER}, "copyTo": [MARKER]}),
+        (customer, "Cases/Execute", {"caseId": own, "comment": {"text": MARKER}, "without": [MARKER]}),
+        (admin, "Directory/PutQueue", {"queue": {"name": "sales", "team": MARKER}}),
+        (admin, "Cluster/SetSetting", {"name": MARKER, "value": MARKER}),
+    ]:
+        key = {"idempotencyKey": MARKER + secrets.token_hex(8)}
+        first, again = (api.send(call, request | key)[1]["details"][0]["debug"] for _ in range(2))
+        assert first == again and first["refused"], call
+    cluster.stop(1)
+    assert is_stored(cluster, "It is dark.", "store/") and not is_stored(cluster, MARKER, "store/")
