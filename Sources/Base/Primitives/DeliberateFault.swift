@@ -11,9 +11,11 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     case commitsOldTermByCount
     /// A leader commits an entry with one acknowledgement fewer than a quorum.
     case commitsOneVoterShort
-    /// A heartbeat carries the leader's full commit index, so a follower commits entries that may
+    /// A heartbeat carries the leader's full commit index, also to a follower whose entries may
     /// not match the leader's.
     case heartbeatCommitsUnmatched
+    /// A follower goes on although a heartbeat shows that it has lost acknowledged entries.
+    case ignoresLostEntries
     /// A replica votes for several candidates in one term.
     case votesTwice
     /// A replica votes for a candidate whose log is behind its own.
@@ -53,6 +55,8 @@ public enum DeliberateFault: String, CaseIterable, Sendable {
     /// While a shard moves to another node, the old node deletes its replica before it has left the
     /// shard's Raft group.
     case letsGoBeforeItsGroup
+    /// A node does not remember how far its peers' logs reached, so it can't expose a rollback.
+    case forgetsLogPositions
 
     // Bugs in the replication log.
     /// A batch of log writes is not synced to disk.

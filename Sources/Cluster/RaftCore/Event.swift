@@ -36,8 +36,7 @@ package enum Event: Sendable {
     case forgetLeader
 }
 
-/// The reason why the core refused an event. The same event may succeed later. Each case documents
-/// how to react.
+/// The reason why the core refused an event. Each case documents how to react.
 package enum Refusal: Equatable, Sendable {
     /// This replica is not the leader. Retry at `hint` if it is set, or otherwise retry later.
     case notLeader(term: Term, hint: NodeID?)
@@ -59,6 +58,9 @@ package enum Refusal: Equatable, Sendable {
     /// A write confirmation (receipt) was ignored because it matches no in-flight write. It is a
     /// duplicate or belongs to another group.
     case unknownReceipt
+    /// The log lacks this committed entry, which the replica has acknowledged. The disk has lost
+    /// synced data, and perhaps votes. Stop the node, and never run it on this data again.
+    case lostEntry(LogIndex)
     /// There is nothing to propose.
     case empty
 }

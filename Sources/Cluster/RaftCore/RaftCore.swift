@@ -16,6 +16,9 @@ import Primitives
 package struct RaftCore: Sendable {
     let settings: RaftConfiguration
     var random: SeededGenerator
+    /// True if the replica started without a membership, to join its group. Its node may have held
+    /// an earlier replica of the group, whose acknowledgements a late heartbeat can still name.
+    let startedEmpty: Bool
 
     var log: RaftLog
     var term: Term
@@ -93,6 +96,7 @@ package struct RaftCore: Sendable {
             throw .appliedBehindLog(applied: applied, firstIndex: storage.firstIndex)
         }
         self.settings = settings
+        startedEmpty = storage.configuration.members.isEmpty
         random = SeededGenerator(seed: settings.seed)
         log = RaftLog(storage: storage, applyingBytesMax: settings.committedBytesMax)
         // The stored commit index may lag, because it is written lazily. Every applied entry is

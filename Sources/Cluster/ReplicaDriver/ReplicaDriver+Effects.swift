@@ -92,6 +92,9 @@ extension ReplicaDriver {
     /// stale they are. The `commit` field is unsuitable, because it is capped at the follower's
     /// last acknowledged entry. Does nothing until the leader has committed an entry in its term,
     /// because its commit index may be outdated until then.
+    ///
+    /// Also adds the term of the entry at `commit`, by which a follower notices that its own entry
+    /// there is not the one that it acknowledged.
     private func sayingCommit(_ messages: [Message]) -> [Message] {
         guard messages.contains(where: { $0.kind == .heartbeat }), raft.hasCommittedInTerm else {
             return messages
@@ -101,6 +104,7 @@ extension ReplicaDriver {
             guard message.kind == .heartbeat else { return message }
             var message = message
             message.index = commit
+            message.logTerm = raft.storage.term(at: message.commit) ?? .zero
             return message
         }
     }

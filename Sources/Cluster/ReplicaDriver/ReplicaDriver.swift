@@ -173,10 +173,13 @@ package struct ReplicaDriver {
     package mutating func holdBack(_ isHeld: Bool) { raft.step(.holdBack(isHeld)) }
 
     /// Handles a message from a peer. Pass snapshot messages to `receiveSnapshot` instead.
-    package mutating func receive(_ message: Message) {
+    /// - Returns: The core's refusal, if any. After `.lostEntry` the caller must stop the node. The
+    ///   others need no action.
+    @discardableResult
+    package mutating func receive(_ message: Message) -> Refusal? {
         assert(message.kind != .snapshot, "a snapshot comes with its file")
-        guard !isStopped, !isBeyond(message) else { return }
-        raft.step(.received(message))
+        guard !isStopped, !isBeyond(message) else { return nil }
+        return raft.step(.received(message))
     }
 
     /// True if `message` appends from the start of the log, but this replica does not know the

@@ -27,7 +27,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
             over the file. Cluster-wide settings (reopen window, night, zone) are not here: see \
             `casectl settings list`.
 
-            Exit codes: 0 stopped as asked; 65 the log or a store is damaged, nothing was started; \
+            Exit codes: 0 stopped as asked; 65 the data is damaged, or its disk was rolled back; \
             74 a disk failed while running; 77 this node was removed from its cluster; 78 the \
             configuration or the data directory can't be used; 1 anything else.
             """,

@@ -10,7 +10,8 @@ extension Node {
     /// Creates the system group's replica, which bootstraps the cluster or catches up with it.
     static func system(
         _ factory: ReplicaFactory,
-        _ network: PeerNetwork?
+        _ network: PeerNetwork?,
+        _ admission: Admission?
     ) async throws -> ReplicaHost<SystemMachine> {
         let parts = factory.parts
         do {
@@ -23,6 +24,7 @@ extension Node {
             parts.receivers.add(system, group: .system)
             try await network?.start()
             try await network?.assertNothingLost(parts)
+            await admission?.checkForRollback(parts.rollbackWatch)
             network?.follow(system.machine)
             if system.machine.state.backup != nil {
                 // This group runs before the backup's jobs do, and may hold entries that a crash left unshipped.

@@ -192,7 +192,7 @@ package final class Node: Service, Sendable {
         let calls = network.map { RPCPeerClient(links: $0.links) }
         let peers: any PeerClient = calls ?? NoPeers()
         let factory = ReplicaFactory(parts, peers: network?.links ?? NoPeers())
-        let system = Self.route(try await Self.system(factory, network), node, peers)
+        let system = Self.route(try await Self.system(factory, network, admission), node, peers)
         replicaManager = try await Self.replicaManager(factory, network, system)
         context = ServiceContext(
             node: node,
@@ -272,6 +272,7 @@ package final class Node: Service, Sendable {
             system: served.system.machine,
             clock: served.clock,
             transferTargets: parts.transferTargets,
+            rollbackWatch: parts.rollbackWatch,
             logger: parts.logger,
             handOver: served.handOver
         )
@@ -398,7 +399,7 @@ package enum NodeExit {
     package static let configuration: Int32 = 78
     /// A disk failed while the node was running. Requests in flight got no response.
     package static let storage: Int32 = 74
-    /// The node did not start because the log or a store is corrupt.
+    /// The log or a store is corrupt, or the disk was rolled back. A restart does not help.
     package static let damaged: Int32 = 65
     /// The node was removed from the cluster. Its data is no longer needed.
     package static let removed: Int32 = 77
@@ -413,7 +414,7 @@ extension NodeExit {
         case DataDirectoryError.failedSync: storage
         case is ConfigurationError, is DataDirectoryError, is TransportError: configuration
         case let error as LogError: code(for: error)
-        case is RecoveryError, is RaftError, is BackupError, is Damage: damaged
+        case is RecoveryError, is RollbackError, is RaftError, is BackupError, is Damage: damaged
         case is NodeRemoved: removed
         case let error as StoreError: code(for: error)
         default: failure

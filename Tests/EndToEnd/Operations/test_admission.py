@@ -7,7 +7,8 @@ import socket
 
 import pytest
 
-from cluster import CASENODE, NODES, PEER, Cluster, contents, until
+from cluster import CASENODE, NODES, OPERATIONS, PEER, Cluster, contents, until
+from rig import get
 
 
 class Peers(Cluster):
@@ -111,6 +112,40 @@ def test_a_disk_that_returns_during_its_replacement_stays(peers):
     peers.start([3])
     until("the successor has left", lambda: [node["node_id"] for node in peers.ctl("admin", "cluster", "status")[0]["nodes"]] == [1, 2, 3])
     assert peers.voters() == {1, 2, 3}
+
+
+def test_each_node_that_is_rolled_back_to_a_snapshot_stops_and_rejoins(peers):
+    """The last node's snapshot knows none of the members by then, so no leader's heartbeat reaches it."""
+    def is_ready(node):
+        return get(f"http://{peers.address(node, OPERATIONS)}/readyz")
+
+    def has_ended(node):
+        assert not is_ready(node)
+        return peers.processes[node].poll() is not None
+
+    peers.start(NODES, "--bootstrap")
+    for node in NODES:
+        peers.stop(node)
+        peers.run("cp", "-a", "--sparse=always", f"data-{node}", f"snapshot-{node}")
+        peers.start([node])
+    peers.add("sara", "--role", "supervisor")
+    for node in reversed(NODES):
+        # The node answers once it has stored this change, so its snapshot lacks something acknowledged.
+        peers.ctl("admin", "agent", "add", f"agent{node}", "--role", "agent", nodes=[node])
+        for _ in range(4):
+            peers.ctl("sara", "case", "create", "--message", "It is dark.", "--requester-name", "Ann")
+        peers.stop(node, signal.SIGKILL)
+        shutil.rmtree(peers.work / f"data-{node}")
+        (peers.work / f"snapshot-{node}").rename(peers.work / f"data-{node}")
+        for words in ("rolled back to a snapshot", "an earlier run found that"):
+            peers.launch(node)
+            until(f"node {node} stops", lambda node=node: has_ended(node))
+            assert peers.processes[node].returncode == 65
+            assert words in peers.log(node) and "it rejoins by itself" in peers.log(node)
+        shutil.rmtree(peers.work / f"data-{node}")
+        peers.start([node])
+        until(f"node {node} is ready", lambda node=node: is_ready(node))
+    assert peers.voters() == {4, 5, 6} and len(peers.ctl("sara", "case", "list")) == 12
 
 
 def test_a_disk_that_is_lost_again_during_its_replacement_is_replaced(peers):

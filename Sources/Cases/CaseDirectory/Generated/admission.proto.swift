@@ -18,6 +18,8 @@ package struct Introduction: Hashable, Sendable, ProtoMessage {
     package var cluster: [UInt8]
     package var node: NodeID
     package var versionKnown: ClusterVersion
+    /// In a response to a node of the same cluster: as `caller_log_position` of `v1.LookResponse`.
+    package var callerLogPosition: UInt64
 
     package init(
         address: String = "",
@@ -27,7 +29,8 @@ package struct Introduction: Hashable, Sendable, ProtoMessage {
         isJoining: Bool = false,
         cluster: [UInt8] = [],
         node: NodeID = .none,
-        versionKnown: ClusterVersion = ClusterVersion.newest
+        versionKnown: ClusterVersion = ClusterVersion.newest,
+        callerLogPosition: UInt64 = 0
     ) {
         self.address = address
         self.publicKey = publicKey
@@ -37,9 +40,11 @@ package struct Introduction: Hashable, Sendable, ProtoMessage {
         self.cluster = cluster
         self.node = node
         self.versionKnown = versionKnown
+        self.callerLogPosition = callerLogPosition
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(9, self.callerLogPosition)
         writer.plain(8, self.versionKnown)
         writer.plain(7, self.node)
         writer.plain(6, self.cluster)
@@ -59,6 +64,7 @@ package struct Introduction: Hashable, Sendable, ProtoMessage {
         self.cluster = try reader.plain(6)
         self.node = try reader.plain(7)
         self.versionKnown = try reader.plain(8)
+        self.callerLogPosition = try reader.plain(9)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -70,6 +76,7 @@ package struct Introduction: Hashable, Sendable, ProtoMessage {
         guard left.cluster == right.cluster else { return false }
         guard left.node == right.node else { return false }
         guard left.versionKnown == right.versionKnown else { return false }
+        guard left.callerLogPosition == right.callerLogPosition else { return false }
         return true
     }
 }

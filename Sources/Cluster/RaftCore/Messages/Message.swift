@@ -69,8 +69,8 @@ package struct Message: Hashable, Sendable {
     /// The sender's term. A pre-vote carries the next term, and a message forwarded for a client
     /// carries zero.
     package var term: Term
-    /// The term of the entry at `index`. In a vote or pre-vote response, the term of the entry at
-    /// `commit`.
+    /// The term of the entry at `index`. In a heartbeat or a response to a candidate, the term of
+    /// the entry at `commit`, or zero if the message does not carry it.
     package var logTerm: Term
     /// The index that precedes `entries`. In a response, the last acknowledged index or the
     /// rejected index.

@@ -31,17 +31,27 @@ extension RaftCore {
         )
     }
 
-    mutating func receiveHeartbeat(_ message: Message) {
-        // Ignore a commit index past the end of the local log. The leader sends only indexes that
-        // this follower has acknowledged, so the follower must have lost log data. Committing its
-        // remaining entries would be unsafe, because they might differ from the leader's.
-        #if CASECLUSTER_FAULTS
-        if DeliberateFault.heartbeatCommitsUnmatched.isOn {
-            log.commit(to: min(message.commit, log.lastIndex))
+    /// Commits what the heartbeat names. The leader names only a committed entry that this follower
+    /// has acknowledged, so a log without that entry has lost synced data.
+    mutating func receiveHeartbeat(_ message: Message) -> Refusal? {
+        // A log that was rolled back may hold a deposed leader's entry at the same index.
+        let isOther =
+            message.logTerm > .zero
+            && log.term(at: message.commit).map { $0 != message.logTerm } == true
+        if message.commit <= log.lastIndex, !isOther {
+            log.commit(to: message.commit)
+        } else if reportsLostEntries {
+            return .lostEntry(message.commit)
         }
-        #endif
-        if message.commit <= log.lastIndex { log.commit(to: message.commit) }
         send(Message(.heartbeatResponse, to: message.from, context: message.context))
+        return nil
+    }
+
+    private var reportsLostEntries: Bool {
+        #if CASECLUSTER_FAULTS
+        if DeliberateFault.ignoresLostEntries.isOn { return false }
+        #endif
+        return !startedEmpty
     }
 
     mutating func receiveSnapshot(_ message: Message) {

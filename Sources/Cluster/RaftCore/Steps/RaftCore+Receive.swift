@@ -110,7 +110,7 @@ extension RaftCore {
         }
         switch message.kind {
         case .append: receiveAppend(message)
-        case .heartbeat: receiveHeartbeat(message)
+        case .heartbeat: return receiveHeartbeat(message)
         default: receiveSnapshot(message)
         }
         return nil

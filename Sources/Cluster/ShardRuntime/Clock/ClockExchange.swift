@@ -5,7 +5,8 @@ import ReplicaDriver
 import Synchronization
 
 /// Polls the other nodes' clocks and uses the median as the cluster time. The responses also
-/// determine which nodes may receive leadership (`TransferTargets`).
+/// determine which nodes may receive leadership (`TransferTargets`), and whether this node's disk
+/// was rolled back (`RollbackWatch`).
 ///
 /// This node starts no election until it has sampled a majority of the clocks.
 ///
@@ -56,6 +57,7 @@ package final class ClockExchange: Sendable {
     private let handOver: @Sendable () -> Void
     private let watch = ClockWatch()
     private let transferTargets: TransferTargets
+    private let rollbackWatch: RollbackWatch
     private let logger: Logger
     private let state = Mutex(State())
 
@@ -67,6 +69,7 @@ package final class ClockExchange: Sendable {
         system: any SystemGroupMachine,
         clock: SystemClock,
         transferTargets: TransferTargets,
+        rollbackWatch: RollbackWatch,
         logger: Logger,
         handOver: @escaping @Sendable () -> Void
     ) {
@@ -75,6 +78,7 @@ package final class ClockExchange: Sendable {
         self.system = system
         self.clock = clock
         self.transferTargets = transferTargets
+        self.rollbackWatch = rollbackWatch
         self.logger = logger
         self.handOver = handOver
     }
@@ -134,6 +138,8 @@ package final class ClockExchange: Sendable {
         for peer in others {
             peers.probe(at: peer, within: .milliseconds(Self.milliseconds)) { [weak self] probe in
                 guard let self else { return }
+                // Check this first, because a compared clock lets the node campaign and be ready.
+                if let probe, !rollbackWatch.accept(probe.logPositions, from: peer) { return }
                 note(probe, of: peer)
                 if let probe {
                     watch.take(

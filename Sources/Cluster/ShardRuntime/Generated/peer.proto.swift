@@ -369,10 +369,18 @@ package struct LookResponse: Hashable, Sendable, CallMessage {
     package var hears: [UInt64] = []
     /// True if this node can accept leadership: it is not shutting down, and its disk is not full.
     package var takesLeadership: Bool = false
+    /// The end of this node's synced log: the segment's generation times 2^32, plus the offset. It is
+    /// 0 until the caller has answered a call of this method from this node.
+    package var logPosition: UInt64 = 0
+    /// The highest `log_position` that the caller has reported since this node started. If the
+    /// caller's log is shorter, its disk was rolled back.
+    package var callerLogPosition: UInt64 = 0
 
     package init() {}
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.callerLogPosition)
+        writer.plain(5, self.logPosition)
         writer.plain(4, self.takesLeadership)
         writer.repeated(3, self.hears)
         writer.plain(2, self.knowsCaller)
@@ -384,9 +392,11 @@ package struct LookResponse: Hashable, Sendable, CallMessage {
         self.knowsCaller = try reader.plain(2)
         self.hears = try reader.repeated(3)
         self.takesLeadership = try reader.plain(4)
+        self.logPosition = try reader.plain(5)
+        self.callerLogPosition = try reader.plain(6)
     }
 
-    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "wall_ms", 2: "knows_caller", 3: "hears", 4: "takes_leadership"] }
+    package static var fieldNames: KeyValuePairs<UInt64, String> { [1: "wall_ms", 2: "knows_caller", 3: "hears", 4: "takes_leadership", 5: "log_position", 6: "caller_log_position"] }
 }
 
 /// A request for the groups that the receiver leads.

@@ -71,6 +71,7 @@ package final class LogWriter: @unchecked Sendable {
     private let onFull: @Sendable (Bool) -> Void
     private let observer: (any ReplicaObserver)?
     private let segments: Atomic<Int>
+    private let position: Atomic<UInt64>
     private let holders = Mutex<Set<GroupID>>([])
     private let isHeldByAny = Atomic(false)
     /// Jobs that the log refused because the disk is full, in submission order.
@@ -105,6 +106,7 @@ package final class LogWriter: @unchecked Sendable {
         log.fillSpareFiles { spareLane.submit($0) }
         self.observer = observer
         segments = Atomic(log.segmentCount)
+        position = Atomic(Self.syncedEnd(of: log))
         segmentBytesEach = log.configuration.segmentBytes
         self.onFailure = onFailure
         self.onFull = onFull
@@ -191,6 +193,14 @@ package final class LogWriter: @unchecked Sendable {
     /// cannot block the caller.
     package var segmentsKnown: Int { segments.load(ordering: .relaxed) }
 
+    /// The end of the synced log, as a number that never falls, also across crashes. Thread-safe.
+    var syncedPosition: UInt64 { position.load(ordering: .relaxed) }
+
+    /// Generations and offsets both fit into 32 bits.
+    private static func syncedEnd(of log: ReplicationLog) -> UInt64 {
+        log.durableEnd.generation << 32 | log.durableEnd.offset
+    }
+
     /// The size of one segment.
     package let segmentBytesEach: Int
 
@@ -243,6 +253,7 @@ package final class LogWriter: @unchecked Sendable {
         guard !queue.withLock({ $0.isEnded }) else { return }
         do {
             try body()
+            position.store(Self.syncedEnd(of: log), ordering: .relaxed)
         } catch LogError.diskFull {
             setFull(true)
         } catch {

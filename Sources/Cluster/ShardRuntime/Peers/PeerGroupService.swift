@@ -68,18 +68,21 @@ package final class PeerGroupService: Sendable {
 
     private let links: PeerLinks
     private let log: LogWriter
+    private let rollbackWatch: RollbackWatch
     private let isLeaving = Atomic(false)
 
     package init(
         peers: PeerService,
         system: any SystemGroupMachine,
         links: PeerLinks,
-        log: LogWriter
+        log: LogWriter,
+        rollbackWatch: RollbackWatch
     ) {
         self.peers = peers
         self.system = system
         self.links = links
         self.log = log
+        self.rollbackWatch = rollbackWatch
     }
 
     /// Reports to polling peers that this node no longer accepts leadership, because it is shutting
@@ -150,12 +153,15 @@ package final class PeerGroupService: Sendable {
 
     @Sendable
     private func probe(_ request: LookRequest, _ reply: MessageReply<LookResponse>) {
+        let positions = rollbackWatch.positions(for: NodeID(request.hello.from))
         reply.complete(
             LookResponse.with {
                 $0.wallMs = SystemClock.wall().rawValue
                 $0.knowsCaller = system.state.hasTakenPart(NodeID(request.hello.from))
                 $0.hears = links.alive.map(\.rawValue)
                 $0.takesLeadership = !isLeaving.load(ordering: .relaxed) && !log.lacksSpace
+                $0.logPosition = positions.responder
+                $0.callerLogPosition = positions.caller
             }
         )
     }

@@ -104,7 +104,11 @@ package struct RPCPeerClient: PeerClient {
                     receivedAt: SystemClock.monotonicMilliseconds(),
                     knowsCaller: response.knowsCaller,
                     takesLeadership: response.takesLeadership,
-                    hears: response.hears.map { NodeID($0) }
+                    hears: response.hears.map { NodeID($0) },
+                    logPositions: LogPositions(
+                        responder: response.logPosition,
+                        caller: response.callerLogPosition
+                    )
                 )
             )
         }

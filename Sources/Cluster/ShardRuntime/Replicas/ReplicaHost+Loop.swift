@@ -308,7 +308,12 @@ extension ReplicaHost {
         if message.kind == .append || message.kind == .heartbeat {
             noteLeaderContact(message, state)
         }
-        state.driver.receive(message)
+        guard case .lostEntry(let index)? = state.driver.receive(message) else { return }
+        onFailure(
+            RollbackError(
+                evidence: "\(group) lacks entry \(index), which node \(message.from) knows it had"
+            )
+        )
     }
 
     private func noteLeaderContact(_ message: Message, _ state: ReplicaLoopState) {

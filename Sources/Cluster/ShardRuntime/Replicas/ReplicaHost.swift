@@ -248,6 +248,12 @@ package final class ReplicaHost<Machine: StateMachine>: Sendable {
         return max(0, monotonic - contactAt)
     }
 
+    /// Whether the replica started from data on disk, and has not been up to date since. Until
+    /// then it may lack acknowledged writes. A new replica never counts: it had none to lose.
+    package var isCatchingUpAfterStart: Bool {
+        ageMilliseconds == nil && !foundingConfiguration.members.isEmpty
+    }
+
     /// The maximum staleness of a local read, in milliseconds. More recent commits may be missing
     /// from the store, because the leader has not reported them or they are not applied yet. Nil if
     /// the store was never known to be up to date.

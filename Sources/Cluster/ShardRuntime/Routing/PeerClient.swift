@@ -77,6 +77,7 @@ package struct PeerProbe: Sendable {
     package let takesLeadership: Bool
     /// The nodes that the peer has heard from recently.
     package let hears: [NodeID]
+    package let logPositions: LogPositions
 
     package init(
         wall: Timestamp,
@@ -84,7 +85,8 @@ package struct PeerProbe: Sendable {
         receivedAt: Int64,
         knowsCaller: Bool,
         takesLeadership: Bool,
-        hears: [NodeID]
+        hears: [NodeID],
+        logPositions: LogPositions
     ) {
         self.wall = wall
         self.sentAt = sentAt
@@ -92,6 +94,7 @@ package struct PeerProbe: Sendable {
         self.knowsCaller = knowsCaller
         self.takesLeadership = takesLeadership
         self.hears = hears
+        self.logPositions = logPositions
     }
 }
 

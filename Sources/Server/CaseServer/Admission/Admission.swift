@@ -40,6 +40,7 @@ final class Admission: Sendable {
         /// The peers of another cluster that were logged.
         var strangers: Set<String> = []
         var running: (context: ServiceContext, links: PeerLinks)?
+        var rollbackWatch: RollbackWatch?
         var server: RPCServer?
         var watch: Task<Void, Never>?
     }
@@ -93,6 +94,16 @@ final class Admission: Sendable {
         return (directory, configuration)
     }
 
+    /// Asks the peers what they remember of this node's log, before any replica votes. Greetings
+    /// also reach the members that an old snapshot of the disk does not know.
+    func checkForRollback(_ watch: RollbackWatch) async {
+        let peers = state.withLock { state in
+            state.rollbackWatch = watch
+            return state.own.peers
+        }
+        _ = await greet(Set(peers))
+    }
+
     /// Begins to admit other nodes than the founders.
     func serve(_ context: ServiceContext, _ links: PeerLinks) {
         state.withLock { $0.running = (context, links) }
@@ -103,7 +114,7 @@ final class Admission: Sendable {
         watch?.cancel()
         await watch?.value
         await state.withLock { $0.server.take() }?.drain(within: .zero)
-        state.withLock { $0.running = nil }
+        state.withLock { ($0.running, $0.rollbackWatch) = (nil, nil) }
     }
 
     // MARK: The empty node
@@ -172,6 +183,12 @@ final class Admission: Sendable {
         for (address, call) in zip(others, calls) {
             do {
                 let answer = try await call.value
+                if answer.cluster == own.cluster, let watch = state.withLock({ $0.rollbackWatch }) {
+                    _ = watch.accept(
+                        LogPositions(caller: answer.callerLogPosition),
+                        from: answer.node
+                    )
+                }
                 answers.append(answer)
                 if answer.address != address {
                     failures.append(
@@ -365,11 +382,15 @@ final class Admission: Sendable {
     }
 
     private func answer(_ caller: Introduction) -> Introduction {
-        state.withLock { state in
+        state.withLock { state -> Introduction in
             if !caller.cluster.isEmpty, state.callers.count < SystemLimits.membersActiveMax {
                 state.callers.insert(caller.address)
             }
-            return state.own
+            var answer = state.own
+            if caller.cluster == answer.cluster, let watch = state.rollbackWatch {
+                answer.callerLogPosition = watch.positions(for: caller.node).caller
+            }
+            return answer
         }
     }
 }

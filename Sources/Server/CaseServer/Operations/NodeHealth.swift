@@ -143,6 +143,11 @@ extension NodeHealth.Running {
                 "shard \(shard): its leader was not heard for \(Self.silence(silence))"
             )
         }
+        // An operator who waits for this node must not take down the last copy of a write.
+        for route in context.shards where route.local?.isCatchingUpAfterStart == true {
+            guard !silent.contains(where: { $0.0 == route.shard }) else { continue }
+            objections.append("shard \(route.shard): it has not caught up since the node started")
+        }
         return objections
     }
 

@@ -103,7 +103,8 @@ final class PeerNetwork: Sendable {
             peers: service,
             system: parts.systemMachine,
             links: links,
-            log: parts.log
+            log: parts.log,
+            rollbackWatch: parts.rollbackWatch
         )
     }
 

@@ -55,6 +55,7 @@ package enum DataDirectoryError: Error, Equatable, Sendable, CustomStringConvert
 ///     admin.token       an admin token created by this node, mode 0600
 ///     admin.token.next  a token that is not registered yet: see `AdminTokenRecovery`
 ///     clock-step        exists while a clock jump awaits an admin's decision
+///     rolled-back       refuses every start, because synced writes were lost: see `RollbackError`
 ///     scratch/          temporary copies for the backup
 ///     restoring/        an unfinished restore; restored/ is one that still has to be moved in
 ///     replaced-N/       the data that the Nth restore or recovery has replaced
@@ -85,6 +86,7 @@ final class DataDirectory: Sendable {
     var newAdminTokenPath: String { path + "/admin.token.next" }
     var foundedPath: String { path + "/founded" }
     var clockStepPath: String { path + "/clock-step" }
+    var rolledBackPath: String { path + "/rolled-back" }
 
     /// Returns the location of a group's store in `folder`.
     func location(of group: GroupID, in folder: String) -> StoreLocation {
@@ -209,7 +211,9 @@ final class DataDirectory: Sendable {
     private static func moveRestoredIn(_ path: String) throws(DataDirectoryError) {
         func exists(_ name: String) -> Bool { access("\(path)/\(name)", F_OK) == 0 }
         guard exists("restored") else { return }
-        for name in ["founded", "admission", "rescue.json", "clock-step", "admin.token"]
+        for name in [
+            "founded", "admission", "rescue.json", "clock-step", "rolled-back", "admin.token",
+        ]
         where exists(name) {
             try move(name, to: "replaced/\(name)", in: path)
         }

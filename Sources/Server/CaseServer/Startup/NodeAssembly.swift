@@ -11,6 +11,7 @@ import RPC
 import ReplicaStore
 import ReplicationLog
 import ShardRuntime
+import Synchronization
 
 /// The opened and recovered components that a node's replicas and services share.
 final class NodeAssembly: Sendable {
@@ -20,6 +21,7 @@ final class NodeAssembly: Sendable {
     let group: MultiThreadedEventLoopGroup
     let readers: NIOThreadPool
     let log: LogWriter
+    let rollbackWatch: RollbackWatch
     let clock: SystemClock
     let transferTargets = TransferTargets()
     let lanes: [SerialThread]
@@ -48,6 +50,9 @@ final class NodeAssembly: Sendable {
         clock machine: any MachineClock,
         _ logger: Logger
     ) throws {
+        guard access(directory.rolledBackPath, F_OK) != 0 else {
+            throw RollbackError(evidence: "an earlier run found that")
+        }
         self.configuration = configuration
         self.directory = directory
         self.logger = logger
@@ -79,7 +84,10 @@ final class NodeAssembly: Sendable {
                 ]
             )
         }
-        let onFailure: @Sendable (any Error) -> Void = { error in
+        let onFailure: @Sendable (any Error) -> Void = { [mark = directory.rolledBackPath] error in
+            if let rollback = error as? RollbackError {
+                NodeAssembly.stop(for: rollback, mark, logger)
+            }
             // No response may be sent after a failed write, so exit immediately without cleanup.
             logger.critical(
                 "disk failure: stopping so that no unsafe write is acknowledged",
@@ -97,6 +105,7 @@ final class NodeAssembly: Sendable {
                 logger.notice("disk recovered: accepting writes again")
             }
         }
+        rollbackWatch = RollbackWatch(log: self.log, onFailure: onFailure)
         recovery = ReplicaRecovery(node: directory.nodeID, log: self.log)
         let systemLocation = StoreLocation(directory: directory.storePath, name: "system")
         try recovery.finishInstallation(of: .system, at: systemLocation, .system)
@@ -130,6 +139,23 @@ final class NodeAssembly: Sendable {
         ticker = ReplicaTicker(eventLoop: group.next())
         readers = NIOThreadPool(numberOfThreads: max(2, configuration.storeThreads))
         readers.start()
+    }
+
+    /// Held by the thread that ends the process. Several replicas can notice a rollback at once.
+    private static let stopping = Mutex(())
+
+    /// Exits, and leaves a marker file that refuses later starts. By then the other nodes may have
+    /// forgotten what this one had acknowledged.
+    private static func stop(for rollback: RollbackError, _ mark: String, _ logger: Logger) {
+        stopping.withLock { _ -> Void in
+            do {
+                try DataDirectory.mark(mark, true)
+            } catch {
+                logger.error("failed to mark the data as unusable", metadata: ["error": "\(error)"])
+            }
+            logger.critical("\(rollback)")
+            _exit(NodeExit.damaged)
+        }
     }
 
     /// Returns the configured client address. If there is none, uses the host recorded in the

@@ -67,14 +67,43 @@ struct ReplicationTests {
         #expect(replica.core.storage.term(at: LogIndex(2)) == Term(1))
     }
 
-    /// If a heartbeat's commit index is beyond the end of the follower's log, the follower has lost
-    /// entries. It must not advance its commit index.
-    @Test func heartbeatBeyondTheLogCommitsNothing() throws {
+    private func heartbeat(term: UInt64, commit: UInt64, logTerm: UInt64 = 0) -> Event {
+        .received(
+            Message(
+                .heartbeat,
+                from: NodeID(2),
+                to: NodeID(1),
+                term: Term(term),
+                logTerm: Term(logTerm),
+                commit: LogIndex(commit)
+            )
+        )
+    }
+
+    /// The acknowledged entry is beyond the log's end, or a deposed leader's is in its place.
+    @Test(arguments: [UInt64(9), 1])
+    func heartbeatRevealsALostEntry(index: UInt64) throws {
         var replica = try DrivenReplica()
-        replica.receive(.append, from: 2, term: 1) { $0.entries = [Entry(1, 1)] }
-        replica.receive(.heartbeat, from: 2, term: 1) { $0.commit = LogIndex(9) }
+        replica.receive(.append, from: 3, term: 1) { $0.entries = [Entry(1, 1)] }
         replica.settle()
-        #expect(replica.core.status.commit == .zero)
+        let refusal = replica.core.step(heartbeat(term: 2, commit: index, logTerm: 2))
+        #expect(refusal == .lostEntry(LogIndex(index)))
+        replica.settle()
+        let responses = replica.takeSent(.heartbeatResponse)
+        #expect(replica.core.status.commit == .zero && responses.isEmpty)
+    }
+
+    @Test func heartbeatOfADeposedLeaderRevealsNoLoss() throws {
+        var replica = try DrivenReplica(hardState: HardState(term: Term(3)))
+        let refusal = replica.core.step(heartbeat(term: 2, commit: 9))
+        #expect(refusal == nil)
+    }
+
+    /// A node that gets a shard again starts empty, and may get a heartbeat for its old replica.
+    @Test func heartbeatForAnEarlierReplicaRevealsNoLoss() throws {
+        var replica = try DrivenReplica(voters: [])
+        let refusal = replica.core.step(heartbeat(term: 2, commit: 9))
+        #expect(refusal == nil && replica.core.status.commit == .zero)
     }
 
     @Test func messagesAndWindowsAreBounded() throws {

@@ -41,6 +41,32 @@ import Testing
         writer.close()
     }
 
+    /// The node grows its log, and a peer remembers that. Its next run finds the log as it was
+    /// before, and has caught up to the remembered position when the peer first answers.
+    @Test func aPeerExposesALogThatWasShorterAtTheStart() async throws {
+        try await withWriter { writer, watch in
+            let (node, peer) = (NodeID(1), NodeID(2))
+            let count: @Sendable (any Error) -> Void = { _ in
+                watch.state.withLock { $0.failures += 1 }
+            }
+            let firstRun = RollbackWatch(log: writer, onFailure: count)
+            let rolledBack = RollbackWatch(log: writer, onFailure: count)
+            let witness = RollbackWatch(log: writer, onFailure: count)
+            #expect(firstRun.accept(witness.positions(for: node), from: peer))
+            writer.submit(LogWriter.Job(founding: Configuration(voters: [node]), of: .system))
+            try writer.forget(.system)
+            #expect(witness.accept(firstRun.positions(for: peer), from: node))
+            #expect(firstRun.accept(witness.positions(for: node), from: peer))
+
+            let restarted = RollbackWatch(log: writer, onFailure: count)
+            #expect(restarted.accept(witness.positions(for: node), from: peer))
+            #expect(witness.accept(rolledBack.positions(for: peer), from: node))
+            #expect(watch.state.withLock { $0.failures } == 0)
+            #expect(!rolledBack.accept(witness.positions(for: node), from: peer))
+            #expect(watch.state.withLock { $0.failures } == 1)
+        }
+    }
+
     private final class Watch: Sendable {
         struct State {
             var failures = 0

@@ -42,6 +42,9 @@ final class NodeProcess: @unchecked Sendable {
             if isFull { self?.world.coverage[.diskFull] += 1 }
         }
     )
+    private(set) lazy var rollbackWatch = RollbackWatch(log: log) { [weak self] in
+        self?.failed($0)
+    }
     private lazy var checkpoints = SimulatedLane(self) {
         $0.slowed($0.world.draw($0.world.options.checkpointTime))
     }
@@ -93,6 +96,8 @@ final class NodeProcess: @unchecked Sendable {
     // MARK: Recovery, in the server's order
 
     private func recover(_ recovered: RecoveredLog) throws {
+        // The watch notes the log's position before any replica writes.
+        _ = rollbackWatch
         for group in recovered.groups { durable[group.group] = group.last.index }
         for group in world.groups {
             if let shard = group.shard, isLeaving(shard) { world.checks.forget(node.id, group) }
@@ -212,6 +217,7 @@ final class NodeProcess: @unchecked Sendable {
             system: system.machine,
             clock: clock,
             transferTargets: transferTargets,
+            rollbackWatch: rollbackWatch,
             logger: logger,
             handOver: { [weak self] in self?.handOver() }
         )

@@ -148,7 +148,7 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
         within time: TimeAmount,
         reply: @escaping @Sendable (PeerProbe?) -> Void
     ) {
-        let sentAt = process.monotonicMilliseconds
+        let (sentAt, caller) = (process.monotonicMilliseconds, process.node.id)
         ask(
             node,
             within: time,
@@ -161,7 +161,8 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
                         receivedAt: 0,
                         knowsCaller: true,
                         takesLeadership: !server.log.lacksSpace,
-                        hears: server.peers.alive
+                        hears: server.peers.alive,
+                        logPositions: server.rollbackWatch.positions(for: caller)
                     )
                 )
             },
@@ -174,7 +175,8 @@ final class SimulatedPeers: PeerTransport, PeerClient, @unchecked Sendable {
                         receivedAt: process.monotonicMilliseconds,
                         knowsCaller: look.knowsCaller,
                         takesLeadership: look.takesLeadership,
-                        hears: look.hears
+                        hears: look.hears,
+                        logPositions: look.logPositions
                     )
                 )
             }
