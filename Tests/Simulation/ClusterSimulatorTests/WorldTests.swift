@@ -1,3 +1,4 @@
+import TestSupport
 import TestTraits
 import Testing
 
@@ -13,8 +14,8 @@ import Testing
 
     /// A simulation depends only on its seed.
     @Test func sameSeedGivesTheSameTrace() throws {
-        let first = try run(11)
-        let second = try run(11)
+        let first = try run(19)
+        let second = try run(19)
         #expect(first.traceHash == second.traceHash)
         #expect(first.steps == second.steps)
         #expect(first.answered > 0 && first.cases > 0, "clients got answers")
@@ -26,6 +27,15 @@ import Testing
     @Test func emptyNodesRejoin() throws {
         let options = WorldOptions(seed: 57)
         #expect(try options.admitsNodes && World(options).run().coverage[.lostNodeReplaced] > 0)
+    }
+
+    /// The world fails unless the node stops, and unless nothing is lost after its replacement.
+    @Test(arguments: Seeds.scaled(UInt64(1)...4))
+    func aNodeWhoseDiskWasRolledBackStops(seed: UInt64) throws {
+        var options = WorldOptions(seed: seed)
+        options.rollDiskBack()
+        (options.nodes, options.shards, options.clients, options.thinkTime) = (3, 1, 2, 200_000)
+        #expect(try World(options).run().coverage[.rollbackRefused] == 1)
     }
 
     /// Runs the full simulations for seeds that once failed:

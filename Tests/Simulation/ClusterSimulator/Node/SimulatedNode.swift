@@ -6,14 +6,14 @@ final class SimulatedNode {
     enum State: Equatable {
         case up
         case down
-        /// The node's log was damaged, so it must never return with this ID.
+        /// The node's data was damaged or lost, so it must not return with this ID.
         case lost
     }
 
     let id: NodeID
     /// The first component of all file paths on this machine.
     let machine: String
-    let disk = SimulatedDisk()
+    private(set) var disk = SimulatedDisk()
     var clock: SimulatedClock
     /// The multiplier for the node's tick interval.
     var tickFactor = 1.0
@@ -25,6 +25,8 @@ final class SimulatedNode {
     var versionKnown: ClusterVersion?
     /// Whether a bit in the log was flipped. The node must then refuse to start.
     var isDamaged = false
+    /// Whether the disk was replaced by an older snapshot. The node must then stop.
+    private(set) var isRolledBack = false
     /// The number of the disk's failed syncs that are already accounted for, because the node
     /// stopped after them.
     var failedSyncsSeen: UInt64 = 0
@@ -41,6 +43,13 @@ final class SimulatedNode {
     }
 
     deinit { SimulatedVFS.unmount(machine) }
+
+    /// Replaces the disk of a node that is down.
+    func rollBack(to snapshot: SimulatedDisk) {
+        disk = snapshot
+        isRolledBack = true
+        SimulatedVFS.mount(snapshot, as: machine)
+    }
 
     var logPath: String { "/\(machine)/log" }
     var storePath: String { "/\(machine)/store" }

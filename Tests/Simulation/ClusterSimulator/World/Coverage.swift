@@ -13,6 +13,7 @@ package enum Encounter: String, CaseIterable, Sendable {
     case diskFull = "disk full"
     case diskStall = "disk stalled"
     case flippedBit = "bit of the log flipped"
+    case diskRolledBack = "disk rolled back to a snapshot"
     case droppedMessage = "message dropped"
     case duplicatedMessage = "message repeated"
     case delayedMessage = "message delayed long"
@@ -88,6 +89,7 @@ package enum Encounter: String, CaseIterable, Sendable {
     case coordinatorChanged = "coordinator failed over"
     case epochFenced = "stale coordinator refused"
     case corruptionRefused = "damaged log refused"
+    case rollbackRefused = "node with a rolled-back disk stopped"
 }
 
 /// Counts how often each fault and rare code path was hit.

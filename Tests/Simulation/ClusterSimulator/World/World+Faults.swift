@@ -61,6 +61,7 @@ extension World {
         }
         if options.hasWrongClockAlone { watchClock(of: nodes[0], rightAt: now) }
         repeatedly(options.changeEvery) { [unowned self] in changeSomething() }
+        if options.rollsDiskBack { planRollback() }
         if options.flipsBit {
             plan(after: draw(options.busyTime / 3...options.busyTime * 2 / 3)) { [unowned self] in
                 flipBit()

@@ -4,6 +4,7 @@ import NextVersion
 import Primitives
 import ReplicaStore
 import ReplicationLog
+import ShardRuntime
 
 /// Starts, crashes and restarts nodes.
 extension World {
@@ -42,11 +43,7 @@ extension World {
     private func startFailed(_ node: SimulatedNode, _ error: any Error) {
         if case .corrupted? = error as? LogError, node.isDamaged {
             coverage[.corruptionRefused] += 1
-            node.state = .lost
-            checks.forget(node.id)
-            // Replace the node with a new machine that has a new ID.
-            plan(after: draw(100_000...2_000_000)) { [unowned self] in addNode() }
-            return
+            return replaceMachine(node)
         }
         if case .diskFull? = error as? LogError { return comeBack(node) }
         if case .diskFull? = error as? StoreError { return comeBack(node) }
@@ -54,9 +51,25 @@ extension World {
         fail("node \(node.id) can't start: \(error)")
     }
 
+    /// Replaces a node whose data is unusable with a new machine that has a new ID.
+    private func replaceMachine(_ node: SimulatedNode) {
+        node.state = .lost
+        checks.forget(node.id)
+        plan(after: draw(100_000...2_000_000)) { [unowned self] in addNode() }
+    }
+
     /// Handles a storage failure reported by a process.
     func processFailed(_ process: NodeProcess, _ error: any Error) {
         guard process.isAlive else { return }
+        if error is RollbackError {
+            // Every world checks this, so that no other fault is mistaken for a rollback.
+            guard process.node.isRolledBack else {
+                return fail("node \(process.node.id) raises a false alarm: \(error)")
+            }
+            coverage[.rollbackRefused] += 1
+            killed(process.node)
+            return replaceMachine(process.node)
+        }
         if process.node.disk.isOff || tookFailedSync(process.node) {
             return powerWent(process.node)
         }

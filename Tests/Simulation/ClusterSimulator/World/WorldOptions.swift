@@ -93,6 +93,9 @@ package struct WorldOptions: Sendable {
     /// The percentage of partitions that cut a leader off from its peers but not from its clients.
     var leaderCutPercent = 0
     var flipsBit = false
+    /// Whether one node's disk is rolled back to a snapshot. Such a world has no other faults,
+    /// because a rollback and a second failure together can lose a write.
+    var rollsDiskBack = false
     /// Whether an agent who owns cases is removed from the directory.
     var ownerLeaves = false
     /// Whether staff replies are sent by mail.
@@ -213,6 +216,7 @@ package struct WorldOptions: Sendable {
             network.calm()
         default: seekWhatIsRare()
         }
+        if seed % 32 == 11 { rollDiskBack() }
         // Enable case assignment for every fourth seed. Do not use the random generator for this,
         // because an extra draw would change what existing seeds simulate.
         // Also enable it if the coordinator moves often, to test that a new coordinator counts the
@@ -271,6 +275,14 @@ package struct WorldOptions: Sendable {
         (syncTime, thinkTime, hotCases) = (100...1_000, 10_000, 1)
         (readBackPercent, readAnywherePercent, hasWatchers) = (60, 100, true)
         clients = 7
+    }
+
+    /// Makes the rollback of a disk the only fault, and leaves time for all its steps.
+    mutating func rollDiskBack() {
+        keepNothing()
+        (rollsDiskBack, busyTime, slowMachineFactor) = (true, 20_000_000, 1)
+        (placesReplicas, hasWrongClockAlone, cutsAlongChanges) = (false, false, false)
+        network.calm()
     }
 
     /// Disables all faults except those set by `network` and `slowMachineFactor`.
