@@ -29,6 +29,7 @@ import Testing
             if fault.kind == .suspend {
                 #expect(!others.contains { $0.kind.mayEndNode }, "\(fault.summary): seed \(seed)")
             }
+            if fault.kind == .rollback { #expect(others.isEmpty, "\(fault.summary): seed \(seed)") }
             for other in others where other.kind.means == fault.kind.means {
                 switch fault.kind.means {
                 case .clock, .cuts, .quality:
@@ -62,7 +63,9 @@ import Testing
     /// plan, shifted to start at time zero.
     @Test func replayedPlanSlicesKeepTheOriginalFaults() {
         for known in KnownPiece.all {
-            let whole = FaultPlan(FaultPlan.Settings(seed: known.seed, lasts: known.lasts))
+            let whole = FaultPlan(
+                FaultPlan.Settings(seed: known.seed, lasts: known.lasts, kinds: KnownPiece.kinds)
+            )
             let piece = whole.piece(known.window)
             #expect(!piece.faults.isEmpty, "\(known.found)")
             for (position, fault) in piece.faults.enumerated() {

@@ -144,7 +144,7 @@ struct Chaos: AsyncParsableCommand {
             if options.namedPlan == nil {
                 options.nodes = nodes
                 options.hosts = hosts
-                options.faults = try kinds()
+                options.faults = try options.piece == nil ? kinds() : KnownPiece.kinds
                 options.workloads = try workloads()
             }
             options.isForRelease = release

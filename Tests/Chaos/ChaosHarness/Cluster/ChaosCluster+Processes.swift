@@ -6,8 +6,9 @@ import ProcessSupport
 extension ChaosCluster {
     /// Starts a node's process and monitors its exit. If the fault plan will end this process with
     /// a power cut, it runs on a disk that loses unsynced writes. `time` is the current position in
-    /// the plan, in milliseconds.
-    func begin(_ slot: Slot, after time: Int) throws {
+    /// the plan, in milliseconds. With `mayEnd`, the caller judges the exit.
+    @discardableResult
+    func begin(_ slot: Slot, after time: Int, mayEnd: Bool = false) throws -> NodeProcess {
         let named = options.namedPlan
         let forgets = named?.losesUnsynced ?? plan.losesUnsynced(slot: slot.index, from: time)
         let data = dataDirectory(slot)
@@ -40,9 +41,10 @@ extension ChaosCluster {
             state.process = process
             state.forgets = forgets
             state.hadDiskFault = state.hasDiskFault
-            state.mayEnd = false
+            state.mayEnd = mayEnd
         }
         Task { self.ended(slot, process, await process.exit()) }
+        return process
     }
 
     private func environment(
@@ -109,6 +111,24 @@ extension ChaosCluster {
         // Death by a signal is allowed, because another fault may have killed the node first.
         guard status != Self.diskFailedExit, status > 0 else { return }
         blame(slot, "ended with \(status), not \(Self.diskFailedExit), when a sync failed")
+    }
+
+    /// Starts a node whose disk was rolled back, and checks that it exits with `damagedExit`.
+    func judgeRollback(_ slot: Slot) async throws {
+        let process = try begin(slot, after: journal.faultTime, mayEnd: true)
+        let watch = Task {
+            do { try await Task.sleep(for: Self.startLimit) } catch { return }
+            process.signal(SIGKILL)
+        }
+        let status = await process.exit()
+        watch.cancel()
+        let isMarked = FileManager.default.fileExists(atPath: dataDirectory(slot) + "/rolled-back")
+        if status == Self.damagedExit, isMarked {
+            journal.count(.stoppedByRollback)
+        } else if !slot.state.withLock({ $0.hadDiskFault }) {
+            let complaint = try process.complaint
+            blame(slot, "did not refuse a disk that was rolled back (\(status)): \(complaint)")
+        }
     }
 
     /// Kills a node with SIGKILL and marks its exit as intended.

@@ -52,6 +52,9 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
     case syncFails = "sync-fails"
     /// One node's disk is emptied. The node must rejoin by itself, under a new ID.
     case wipe
+    /// One node's disk is rolled back to a snapshot. The node must stop with the exit code for
+    /// damage, and rejoin once its disk is emptied.
+    case rollback
 
     /// Maps each group name on the command line to its fault kinds.
     package static let groups: [String: [FaultKind]] = [
@@ -60,14 +63,14 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
         ],
         "links": [.cutNode, .cutHalves, .cutOneWay, .bridge, .flap, .delay, .jitter, .loss],
         "clocks": [.clockJump, .clockDrift],
-        "disks": [.diskFull, .diskSlow, .syncFails, .wipe],
+        "disks": [.diskFull, .diskSlow, .syncFails, .wipe, .rollback],
         "all": allCases,
     ]
 
     /// Whether the fault terminates a node's process.
     var stopsProcess: Bool {
         switch self {
-        case .kill, .powerCut, .restart, .killAll, .powerCutAll, .wipe: true
+        case .kill, .powerCut, .restart, .killAll, .powerCutAll, .wipe, .rollback: true
         default: false
         }
     }
@@ -85,7 +88,8 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
     /// same time.
     var means: Means {
         switch self {
-        case .kill, .powerCut, .restart, .killAll, .powerCutAll, .wipe, .pause, .suspend: .process
+        case .kill, .powerCut, .restart, .killAll, .powerCutAll, .wipe, .rollback, .pause, .suspend:
+            .process
         case .cutNode, .cutHalves, .cutOneWay, .bridge, .flap: .cuts
         case .delay, .jitter, .loss: .quality
         case .clockJump, .clockDrift: .clock
@@ -111,6 +115,7 @@ package enum FaultKind: String, CaseIterable, Codable, Sendable {
         case .diskFull, .syncFails: 2_000...6_000
         case .diskSlow: 3_000...8_000
         case .wipe: 1_000...3_000
+        case .rollback: 6_000...8_000
         }
     }
 }

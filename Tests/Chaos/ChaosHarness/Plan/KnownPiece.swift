@@ -10,6 +10,9 @@ package struct KnownPiece: Sendable {
     /// A description of the bug that was found.
     package let found: String
 
+    /// The kinds of faults from which the plans were drawn. Another list gives other plans.
+    package static let kinds = FaultKind.allCases.filter { $0 != .rollback }
+
     /// All fault sequences that are replayed as regression tests, oldest first.
     package static let all = [
         KnownPiece(

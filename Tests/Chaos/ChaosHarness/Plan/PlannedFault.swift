@@ -19,11 +19,13 @@ package struct PlannedFault: Hashable, Codable, Sendable {
 
     /// Returns true if one of the two faults suspends a node, and the other may take a node down at
     /// about the same time. Suspending a node is a useful test only if the other nodes keep
-    /// working.
+    /// working. A rollback is kept apart from all other faults: with a second one, it can lose a
+    /// write.
     func disturbs(_ other: PlannedFault) -> Bool {
         let isApart =
             kind == .suspend && other.kind.mayEndNode
             || other.kind == .suspend && kind.mayEndNode
+            || kind == .rollback || other.kind == .rollback
         return isApart && startsAt <= other.endsAt + FaultPlan.recovery
             && endsAt + FaultPlan.recovery >= other.startsAt
     }

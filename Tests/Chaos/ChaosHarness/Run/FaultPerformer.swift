@@ -17,6 +17,8 @@ struct FaultPerformer: Sendable {
     static let driftStep = Duration.milliseconds(100)
     /// How long a flapping link stays up or down.
     static let flapStep = Duration.milliseconds(400)
+    /// How long a node is down before it starts on a snapshot. The others elect leaders meanwhile.
+    static let rollbackDowntime = Duration.milliseconds(1_500)
     /// How long a suspended node stays disconnected after it resumes.
     static let reconnection = Duration.milliseconds(1_500)
 
@@ -86,11 +88,14 @@ struct FaultPerformer: Sendable {
                 await noting(fault) { await endAll(fault) }
                 for slot in cluster.slots { await slot.turn.give() }
             }
-        case .wipe:
+        case .wipe, .rollback:
             try await replacing.alone {
                 let slot = cluster.slots[fault.slots[0]]
                 try await slot.turn.alone {
-                    try await noting(fault) { try await wipe(slot, fault) }
+                    try await noting(fault) {
+                        if fault.kind == .rollback { try await rollBack(slot, fault) }
+                        try await wipe(slot, fault)
+                    }
                 }
             }
         default:
@@ -146,12 +151,35 @@ struct FaultPerformer: Sendable {
 
     // MARK: A lost disk
 
+    /// Copies a running node's disk, lets the node work on, and then starts it on the copy.
+    private func rollBack(_ slot: Slot, _ fault: PlannedFault) async throws {
+        // The plan keeps other faults away only from the planned time. If an earlier replacement
+        // has delayed this fault, the disk is just emptied.
+        guard journal.faultTime - fault.startsAt < FaultPlan.recovery, let process = slot.process
+        else { return }
+        let data = cluster.dataDirectory(slot)
+        let snapshot = data + ".snapshot"
+        do {
+            process.signal(SIGSTOP)
+            defer { process.signal(SIGCONT) }
+            // The signal does not interrupt system calls that are under way.
+            await cluster.pause(ChaosCluster.pollInterval)
+            try FileManager.default.copyItem(atPath: data, toPath: snapshot)
+        }
+        await cluster.pause(.milliseconds(fault.lasts) - Self.rollbackDowntime)
+        await cluster.kill(slot)
+        try FileManager.default.removeItem(atPath: data)
+        try FileManager.default.moveItem(atPath: snapshot, toPath: data)
+        await cluster.pause(Self.rollbackDowntime)
+        try await cluster.judgeRollback(slot)
+    }
+
     /// Empties a node's disk, and starts the node with the same options. No admin takes part.
     private func wipe(_ slot: Slot, _ fault: PlannedFault) async throws {
         let lost = slot.nodeID
         await cluster.kill(slot)
         try FileManager.default.removeItem(atPath: cluster.dataDirectory(slot))
-        await last(fault)
+        if fault.kind == .wipe { await last(fault) }
         let end = ContinuousClock.now + Self.replacementLimit
         repeat {
             guard ContinuousClock.now < end else {

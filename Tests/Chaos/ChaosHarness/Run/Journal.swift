@@ -52,6 +52,7 @@ final class Journal: Sendable {
         /// A process was killed and its unsynced data was discarded.
         case unsyncedLost = "unsynced data was thrown away with a process"
         case replaced = "a node was replaced by a new one under a new id"
+        case stoppedByRollback = "a node stopped because its disk was rolled back"
         case unknownOutcome = "a command's outcome stayed unknown to its client"
         /// A command was resent with the same idempotency key and got its original response.
         case resent = "an old command was resent and got its first response"
