@@ -88,6 +88,9 @@ def table():
         for field in sorted(message.field, key=lambda field: field.number):
             shape = "repeated" if field.label == PB.LABEL_REPEATED else "optional" if field.HasField("oneof_index") else "plain"
             yield f"field {name} {field.number} {field.name} {field.json_name} {type_of(field)} {shape} {oneof(message, field)}".strip()
+        for removed in message.reserved_name:
+            first, *rest = removed.split("_")
+            yield f"reserved {name} {removed} {first}{''.join(map(str.capitalize, rest))}"
     for service in SERVICES:
         for method, _ in calls(service):
             yield f"method /{service}/{method.name} {short(method.input_type)} {short(method.output_type)}"

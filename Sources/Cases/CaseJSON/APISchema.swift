@@ -34,6 +34,8 @@ package struct APISchema: Sendable {
         var byNumber: [UInt64: Field] = [:]
         /// Has both spellings, such as `case_id` and `caseId`.
         var byName: [String: Field] = [:]
+        /// The names of removed fields, in both spellings. Older clients may still send them.
+        var reserved: Set<String> = []
     }
 
     /// By path, such as `/casecluster.v1.Cases/Create`.
@@ -57,6 +59,9 @@ package struct APISchema: Sendable {
             case "message":
                 kinds[words[1]] = .message(MessageType(index: fields.count))
                 fields.append(Fields())
+            case "reserved":
+                let index = self[words[1]].index
+                fields[index].reserved.formUnion(words[2...].map(String.init))
             case "method":
                 methods[String(words[1])] = Method(
                     request: self[words[2]],

@@ -69,6 +69,7 @@ extension MessageType {
             let key = String(cString: json_object_iter_key(member))
             member = json_object_iter_next(object, member)
             guard let field = fields.byName[key] else {
+                if fields.reserved.contains(key) { continue }
                 let names = fields.byNumber.values.map(\.jsonName).sorted().joined(separator: ", ")
                 throw TranscodingError(
                     "is unknown; the fields are: \(names.isEmpty ? "none" : names)"
