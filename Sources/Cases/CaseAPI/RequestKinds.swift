@@ -36,6 +36,7 @@ extension SetUpRequest: KeyedRequest {}
 extension OpenLinkRequest: KeyedRequest {}
 extension SignInRequest: KeyedRequest {}
 extension SignOutRequest: KeyedRequest {}
+extension RotateTokenKeyRequest: KeyedRequest {}
 extension NameRequest: KeyedRequest {}
 extension BlockedSenderRequest: KeyedRequest {}
 extension RestoreRequest: KeyedRequest {}

@@ -127,6 +127,16 @@ package enum SystemLimits {
     package static let sessionLife = TimeSpan.days(30)
     /// A session that is renewed at all is renewed at most this often, because that is a write.
     package static let sessionRenewalInterval = TimeSpan.days(1)
+    /// The lifetime of a customer's session that a link has started.
+    package static let customerSessionLife = TimeSpan.seconds(12 * 3_600)
+    /// How long the end of such a session is remembered. It outlasts the session and its sign-in
+    /// link together, with hours to spare for differing clocks.
+    package static let endedSessionLife = TimeSpan.days(1)
+    /// The maximum number of one customer's sessions that are remembered as signed out. A further
+    /// sign-out also ends the customer's sessions that are as old as the first.
+    package static let signOutsPerCustomerMax = 16
+    /// The maximum number of customers with ended sessions (at most 10 MB in total).
+    package static let endedSessionsMax = 20_000
     /// An admin token can be invalidated only if another admin token stays valid for at least this
     /// long. Otherwise all admins could soon be locked out.
     package static let adminTokenLifeMin = TimeSpan.days(1)

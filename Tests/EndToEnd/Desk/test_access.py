@@ -105,19 +105,25 @@ def test_links_and_their_limits_hold_on_every_node(cluster, relay):
             visitor.request(path, node, email=f"{name}@example.com")
         until("three links", lambda: len(secrets(relay, name)) >= 3)
         secret = secrets(relay, name)[0]
-        for token in (secret, "ccl_" + secret[4:]):
-            assert visitor.request("/signin", token=token)[0] == 401, "a link alone is a token"
         assert visitor.opens(secret, node=2) and not visitor.opens(secret, node=3)
-    for spelling in ("help+x@example.com", "help@\uff45xample.com", "ann@\uff45xample.com", "ann@ex\u00adample.com"):
+    assert Visitor(cluster).request("/signin", token=secret)[0] == 401, "a customer's link alone is a token"
+    copy = Visitor(cluster)
+    copy.cookies = dict(visitor.cookies)
+    assert all(copy.request("/my", node)[0] == 200 for node in NODES)
+    visitor.request("/signout", now="yes")
+    until("the copied cookie works on no node", lambda: all(copy.request("/my", node)[0] == 303 for node in NODES))
+    for spelling in ("help+x@example.com", "help@\uff45xample.com", "bo+1@example.com", "bo@\uff45xample.com", "bo@ex\u00adample.com", "bo+2@example.com"):
         visitor.request("/my/signin", email=spelling)
+    until("three links for all spellings", lambda: sum(name.startswith("bo") for name, _ in relay.mails) >= 3)
     for number in range(40):
         visitor.request("/my/signin", NODES[number % 3], email=f"stranger@{number}.example")
     until("the limit for strangers", lambda: any("hourly limit" in cluster.log(node) for node in NODES))
     visitor.request("/signin/email", email="eva@example.com")
     for node in NODES:
         cluster.stop(node)
-    assert {name for name, _ in relay.mails} == {"eva", "ann", "stranger"}
-    assert len(secrets(relay, "eva")) == len(secrets(relay, "ann")) == 3 and 0 < len(secrets(relay, "stranger")) <= 27
+    names = [name.partition("+")[0] for name, _ in relay.mails]
+    assert set(names) == {"eva", "ann", "bo", "stranger"}
+    assert [names.count(name) for name in ("eva", "ann", "bo")] == [3, 3, 3] and names.count("stranger") <= 21
 
 
 def test_links_and_sessions_keep_their_lifetimes_over_a_restart(cluster):

@@ -56,10 +56,9 @@ class Browser:
 
     def sign_in(self, name, relay):
         """Returns the session of an emailed link, the link, and a case."""
-        secret = os.urandom(20).hex()
-        self.call("Access/RequestLink", None, email=f"{name}@kund.example", forCustomer=True, browserSecret=secret)
+        self.call("Access/RequestLink", None, email=f"{name}@kund.example", forCustomer=True)
         mail = until("the link arrives", lambda: next((mail for to, mail in relay.mails if to == name), None))
-        link = {"secret": re.search(r"/my/signin#(\S+)", text(mail))[1], "browserSecret": secret}
+        link = {"secret": re.search(r"/my/signin#(\S+)", text(mail))[1]}
         token = self.call("Access/OpenLink", None, **link)["token"]
         return token, link, self.call("Cases/Create", token, message="Hello")["caseId"]
 
@@ -83,7 +82,7 @@ def attacks(browser, token, link, case, chat):
         "new chat": lambda: browser.send("Visitors/Begin", None, widget="shop", key=os.urandom(16).hex(), text=noise(4_000)),
         "line": lambda: browser.send("Visitors/Send", chat, text=noise(4_000)),
         "new link": lambda: browser.send(
-            "Access/RequestLink", None, email=f"{os.urandom(20).hex()}@evil.example", forCustomer=True, browserSecret="s" * 40),
+            "Access/RequestLink", None, email=f"{os.urandom(20).hex()}@evil.example", forCustomer=True),
         "used link": lambda: browser.send("Access/OpenLink", None, **link),
         "wrong token": lambda: browser.send("Cases/List", "cct_" + os.urandom(30).hex()),
         "help": lambda: browser.send("Help/Search", None, text=noise(4_000)),

@@ -33,7 +33,7 @@ import Testing
             check(try kim.field("text").value, is: "Dark again")
             try await kim.open(link: "/case#ccl_" + String(repeating: "x", count: 90))
             try await kim.press("View your case")
-            kim.see("This link does not work.", in: "[role=alert]")
+            kim.see("This link does not work any more.", in: "[role=alert]")
 
             // A case that was closed with a comment stays in its owner's list until it is read.
             let eva = try await node.signIn("eva")

@@ -1,5 +1,6 @@
 import CaseClient
 import Foundation
+import Primitives
 import TestTraits
 import Testing
 
@@ -62,23 +63,111 @@ import Testing
         }
     }
 
-    @Test func aRequestedLinkWorksOnceInTheBrowserThatAskedForIt() async throws {
+    @Test func aRequestedLinkNamesItsAccountAndWorksOnceInAnyBrowser() async throws {
         try await withNode { node in
             let outbox = try await furnish(node)
             for (path, address, home) in [
                 ("/signin", "eva@example.com", "/desk/mine"), ("/my", "ann@kund.example", "/my"),
+                ("/my", "never.wrote@kund.example", "/my"),
             ] {
-                let (own, copy) = (try await ask(node, path, for: address), Session(node))
-                copy.cookies = own.cookies
-                let link = try await link(to: address, outbox)
+                _ = try await ask(node, path, for: address)
+                let (link, phone) = (try await link(to: address, outbox), Session(node))
+                // A mail scanner does all that the page does before the press.
+                let (scanner, secret) = (Session(node), try link.match("#(.+)"))
+                try await scanner.visit(link)
+                try await scanner.request(
+                    .post,
+                    "/signin/account",
+                    body: Array("token=\(secret)".utf8)
+                )
+                check(scanner.html, has: address)
+                check(scanner.cookies["session"], is: nil)
+                try await phone.open(link: link)
+                check(phone.path, is: home)
                 try await checkRefused(link, in: Session(node))
-                try await checkRefused(link, in: ask(node, path, for: "somebody@kund.example"))
-                try await own.open(link: link)
-                check(own.path, is: home)
-                try await checkRefused(link, in: copy)
             }
-            // A person who has never written gets a link too.
-            check(try await link(to: "somebody@kund.example", outbox), has: "/my/signin#")
+        }
+    }
+
+    @Test func aStrangersRequestsKeepNobodyOut() async throws {
+        try await withNode { node in
+            let outbox = try await furnish(node)
+            for number in 0..<40 {
+                try await request(node, "stranger@\(number).example", forCustomer: true)
+            }
+            try await until("the shared limit and one more") { try outbox.emails().count >= 31 }
+            try await request(node, "new@kund.example", forCustomer: true, from: "203.0.113.2")
+            _ = try await link(to: "new@kund.example", outbox)
+
+            var oldest: [String] = []
+            for (address, isCustomer) in [("eva@example.com", false), ("ann@kund.example", true)] {
+                try await request(node, address, forCustomer: isCustomer)
+                oldest.append(try await link(to: address, outbox))
+                for _ in 0..<5 { try await request(node, address, forCustomer: isCustomer) }
+                try await until("three links") {
+                    try outbox.emails().filter { $0.recipient == address }.count >= 3
+                }
+            }
+            // The longest wait for the next link is 80 minutes.
+            node.advance(by: .seconds(90 * 60))
+            for (link, home) in zip(oldest, ["/desk/mine", "/my"]) {
+                let session = Session(node)
+                try await session.open(link: link)
+                check(session.path, is: home)
+            }
+        }
+    }
+
+    @Test func signOutAndErasureEndACustomersSession() async throws {
+        try await withNode { node in
+            let (outbox, sam) = try await (furnish(node), node.add("sam", .supervisor))
+            let address = "ann@kund.example"
+            for _ in 0..<3 { try await request(node, address, forCustomer: true) }
+            try await until("three links") { try outbox.emails().count == 3 }
+            let links = try outbox.emails().map { try $0.text.match(Self.link) }
+            let (phone, laptop, copy) = (Session(node), Session(node), Session(node))
+            try await phone.open(link: links[0])
+            try await laptop.open(link: links[1])
+            copy.cookies = phone.cookies
+            check(try await home(of: copy), is: "/my")
+            try await phone.press("Sign out")
+            check(try await [home(of: copy), home(of: laptop)], is: ["/signin", "/my"])
+
+            try await node.ctl("customer erase \(address) --yes", as: sam)
+            check(try await home(of: laptop), is: "/signin")
+            try await checkRefused(links[2], in: Session(node))
+        }
+    }
+
+    @Test func aNewTokenKeyEndsCustomersLinksAndSessionsAndOffersANewLink() async throws {
+        try await withNode { node in
+            let (outbox, sam) = try await (furnish(node), node.add("sam", .supervisor))
+            let id = try await node.ctl("case list --all", as: sam)[0]["id"].text
+            try await node.ctl("case comment \(id) --text 'Change the bulb.'", as: sam)
+            let email = try await outbox.email { $0.text.contains("Change the bulb.") }
+            let (old, ann) = (try email.text.match(#"http\S+/case#\S+"#), Session(node))
+            try await ann.open(link: old)
+            try await ann.press("View your case")
+            check(ann.path, is: "/my/\(id)")
+
+            try await node.ctl("token rotate-key", as: sam, refuses: "admin")
+            let admin = try await node.signIn("admin")
+            try await admin.visit("/settings/api-tokens")
+            try await admin.press("Rotate token key")
+            admin.see("The token key was rotated.", in: "[role=status]")
+            try await admin.visit("/settings/audit")
+            admin.see("rotated the token key")
+            check(try await home(of: ann), is: "/signin")
+
+            try await ann.open(link: old)
+            try await ann.press("View your case")
+            ann.see("Ask for a new link", in: "[role=alert]")
+            try await ann.press("Email me a sign-in link", ["email": "ann@kund.example"])
+            let new = try await outbox.email { $0.text.contains("/my/signin#") }
+            try await ann.open(link: new.text.match(Self.link))
+            ann.see("Lamp", in: "main")
+            try await node.ctl("token rotate-key")
+            check(try await home(of: ann), is: "/signin")
         }
     }
 
@@ -153,7 +242,7 @@ import Testing
             let ann = try await ask(node, "/my", for: "ann@kund.example")
             let evas = try await link(to: "eva@example.com", outbox)
             let anns = try await link(to: "ann@kund.example", outbox)
-            node.advance(by: .seconds(601))
+            node.advance(by: .seconds(2 * 3_600 + 1))
             try await checkRefused(evas, in: eva)
             try await checkRefused(anns, in: ann)
             try await eva.open(link: invite("eva"))
@@ -218,6 +307,21 @@ import Testing
         try await session.press("Email me a sign-in link", ["email": address])
         session.see("is on its way", in: "[role=status]")
         return session
+    }
+
+    /// Asks for a link through the API, as a browser at `network` does.
+    private func request(
+        _ node: TestNode,
+        _ address: String,
+        forCustomer: Bool,
+        from network: String = "203.0.113.1"
+    ) async throws {
+        let request = RequestLinkRequest.with {
+            ($0.email, $0.forCustomer) = (address, forCustomer)
+        }
+        var options = CaseCallOptions()
+        options.sender = HostAddress(network)
+        try await node.admin.access.requestLink(request, options: options)
     }
 
     private func link(to address: String, _ outbox: Outbox) async throws -> String {

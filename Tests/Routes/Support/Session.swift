@@ -123,8 +123,7 @@ final class Session {
     func open(link: String, at: SourceLocation = #_sourceLocation) async throws {
         try await visit(link, at: at)
         let secret = try link.match("#(.+)", at: at)
-        let kind = secret.hasPrefix("ccm_") ? "requested" : "invitation"
-        let template = all("template[data-link=\(kind)]").first
+        let template = all("template[data-link]").first
         let fields = (template ?? page).all("[name=token], [name=secret]")
         for field in fields { field["value"] = secret }
         if let form = template?.all("form").first {

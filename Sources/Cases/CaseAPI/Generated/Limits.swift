@@ -225,6 +225,12 @@ extension DecommissionRequest {
     }
 }
 
+extension DescribeLinkRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.secret.utf8.count, "secret", max: 4096)
+    }
+}
+
 extension DescribeWidgetRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
@@ -538,7 +544,6 @@ extension OpenLinkRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.size(self.secret.utf8.count, "secret", max: 4096)
-        try LimitCheck.size(self.browserSecret.utf8.count, "browser_secret", max: 320)
     }
 }
 
@@ -772,7 +777,6 @@ extension ReportRequest {
 extension RequestLinkRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.email.utf8.count, "email", max: 320)
-        try LimitCheck.size(self.browserSecret.utf8.count, "browser_secret", max: 320)
         try LimitCheck.size(self.language.utf8.count, "language", max: 35)
     }
 }
@@ -809,6 +813,12 @@ extension RetryMailsRequest {
 extension Review {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.remarks.utf8.count, "remarks", max: 4096)
+    }
+}
+
+extension RotateTokenKeyRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
     }
 }
 

@@ -92,8 +92,6 @@ public struct RequestLinkRequest: Hashable, Sendable, CallMessage {
     /// If true, the link opens the cases of the customer with this address. If false, it signs in the
     /// staff member with this address.
     public var forCustomer: Bool = false
-    /// 32 to 128 random characters that the browser keeps. Required.
-    public var browserSecret: String = ""
     /// The email's language, such as "sv". Empty selects the company's.
     public var language: String = ""
 
@@ -101,7 +99,6 @@ public struct RequestLinkRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.language)
-        writer.plain(3, self.browserSecret)
         writer.plain(2, self.forCustomer)
         writer.plain(1, self.email)
     }
@@ -109,11 +106,10 @@ public struct RequestLinkRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.email = try reader.plain(1)
         self.forCustomer = try reader.plain(2)
-        self.browserSecret = try reader.plain(3)
         self.language = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "for_customer", 3: "browser_secret", 4: "language"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "email", 2: "for_customer", 4: "language"] }
 }
 
 /// Acknowledges the request, and says nothing about the address.
@@ -127,19 +123,56 @@ public struct RequestLinkResponse: Hashable, Sendable, CallMessage {
     }
 }
 
+/// A request for the account of a sign-in link.
+public struct DescribeLinkRequest: Hashable, Sendable, CallMessage {
+    /// The text after `#` in the link. Required.
+    public var secret: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.secret)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.secret = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "secret"] }
+}
+
+/// The account that a link signs in. At least one field is set.
+public struct LinkAccount: Hashable, Sendable, CallMessage {
+    /// The account's display name, or else its name. Empty for a customer's emailed link.
+    public var displayName: String = ""
+    /// The account's email address. May be empty.
+    public var email: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.email)
+        writer.plain(1, self.displayName)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.displayName = try reader.plain(1)
+        self.email = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "display_name", 2: "email"] }
+}
+
 /// A request to use a sign-in link.
 public struct OpenLinkRequest: Hashable, Sendable, CallMessage {
     /// A retry with the same key succeeds again. Pass the same key to Directory.SignIn.
     public var idempotencyKey: String = ""
     /// The text after `#` in the link. Required.
     public var secret: String = ""
-    /// The value that the link was requested with. Required.
-    public var browserSecret: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.browserSecret)
         writer.plain(2, self.secret)
         writer.plain(1, self.idempotencyKey)
     }
@@ -147,10 +180,9 @@ public struct OpenLinkRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         self.secret = try reader.plain(2)
-        self.browserSecret = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "secret", 3: "browser_secret"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "secret"] }
 }
 
 /// A token to pass to Directory.SignIn at once.
@@ -176,5 +208,6 @@ package enum AccessMethods {
     package static let welcome = ProtocolMethod<WelcomeRequest, WelcomeResponse>(path: "/casecluster.v1.Access/Welcome")
     package static let setUp = ProtocolMethod<SetUpRequest, SignInToken>(path: "/casecluster.v1.Access/SetUp")
     package static let requestLink = ProtocolMethod<RequestLinkRequest, RequestLinkResponse>(path: "/casecluster.v1.Access/RequestLink")
+    package static let describeLink = ProtocolMethod<DescribeLinkRequest, LinkAccount>(path: "/casecluster.v1.Access/DescribeLink")
     package static let openLink = ProtocolMethod<OpenLinkRequest, SignInToken>(path: "/casecluster.v1.Access/OpenLink")
 }

@@ -586,7 +586,7 @@ public struct DirectoryChange: Hashable, Sendable, CallMessage, CustomReflectabl
         _modify { Box.makeUnique(&box); yield &box.value.origin }
     }
     /// The kind of entry that changed: settings, team, queue, principal, token, reply, widget, field,
-    /// view, article or node.
+    /// view, article, token-key or node.
     public var subject: String {
         get { box.value.subject }
         _modify { Box.makeUnique(&box); yield &box.value.subject }
@@ -1912,6 +1912,24 @@ public struct SignOutRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key"] }
 }
 
+/// A request to replace the token key.
+public struct RotateTokenKeyRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key"] }
+}
+
 /// A token, without its secret.
 public struct Token: Hashable, Sendable, CallMessage {
     /// The token's ID.
@@ -2085,6 +2103,7 @@ package enum DirectoryMethods {
     package static let listBlockedSenders = ProtocolMethod<ListDirectoryRequest, ListBlockedSendersResponse>(path: "/casecluster.v1.Directory/ListBlockedSenders")
     package static let board = ProtocolMethod<BoardRequest, BoardResponse>(path: "/casecluster.v1.Directory/Board")
     package static let revokeToken = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")
+    package static let rotateTokenKey = ProtocolMethod<RotateTokenKeyRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RotateTokenKey")
     package static let signIn = ProtocolMethod<SignInRequest, SignInResponse>(path: "/casecluster.v1.Directory/SignIn")
     package static let signOut = ProtocolMethod<SignOutRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SignOut")
     package static let invite = ProtocolMethod<InviteRequest, InviteResponse>(path: "/casecluster.v1.Directory/Invite")

@@ -219,6 +219,8 @@ extension SystemState {
         case .renewSession(let id): try renew(session: id)
         case .setUp(let first): try setUp(first, index: index)
         case .endSession(let id, let token): try end(session: token, of: id)
+        case .rotateTokenKey(let key): try rotateTokenKey(to: key)
+        case .endCustomerSessions(let customer, let only): endSessions(of: customer, only: only)
         // Nothing to do here. `beginEpoch` only has to record the coordinator's epoch, which
         // happens for every accepted command that carries an epoch.
         case .beginEpoch: ""

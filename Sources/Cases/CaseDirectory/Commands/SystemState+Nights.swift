@@ -57,6 +57,7 @@ extension SystemState {
         )
         if nights.count > SystemLimits.nightsKept { erase(.night(nights[0])) }
         dropEndedSessions()
+        forgetExpiredCustomerSessions()
         assert(runningNight?.number == number)
         return "\(number)"
     }

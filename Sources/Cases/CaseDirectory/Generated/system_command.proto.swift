@@ -211,6 +211,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case setUp(FirstAccount)
     /// Extends a session that a one-time token started to the full lifetime from now.
     case renewSession(String)
+    /// Replaces the token key with these 32 random bytes.
+    case rotateTokenKey([UInt8])
+    /// Ends one session of a customer, or all that have begun so far.
+    case endCustomerSessions(SHA256Digest, only: CustomerSession?)
     /// Adds or replaces a widget. Without a signing key, it keeps the one that it has.
     case putWidget(WidgetRecord)
     case removeWidget(String)
@@ -294,6 +298,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .readmitMember: 43
         case .setUp: 50
         case .renewSession: 51
+        case .rotateTokenKey: 52
+        case .endCustomerSessions: 53
         case .putWidget: 90
         case .removeWidget: 91
         case .putWebhook: 100
@@ -468,6 +474,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.put(50, value50)
         case .renewSession(let value51):
             writer.put(51, value51)
+        case .rotateTokenKey(let value52):
+            writer.put(52, value52)
+        case .endCustomerSessions(let value1, let value2):
+            let end = writer.count
+            writer.optional(2, value2)
+            writer.plain(1, value1)
+            writer.nest(53, since: end)
         case .putWidget(let value90):
             writer.put(90, value90)
         case .removeWidget(let value91):
@@ -679,6 +692,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .setUp(try reader.take())
         case 51:
             self = .renewSession(try reader.take())
+        case 52:
+            self = .rotateTokenKey(try reader.take())
+        case 53:
+            let outer = try reader.enter()
+            self = .endCustomerSessions(try reader.plain(1), only: try reader.optional(2))
+            try reader.leave(outer)
+            try reader.advance()
         case 90:
             self = .putWidget(try reader.take())
         case 91:
@@ -787,6 +807,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.readmitMember(let left43), .readmitMember(let right43)): return left43 == right43
         case (.setUp(let left50), .setUp(let right50)): return left50 == right50
         case (.renewSession(let left51), .renewSession(let right51)): return left51.hasSameBytes(as: right51)
+        case (.rotateTokenKey(let left52), .rotateTokenKey(let right52)): return left52 == right52
+        case (.endCustomerSessions(let left1, let left2), .endCustomerSessions(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.putWidget(let left90), .putWidget(let right90)): return left90 == right90
         case (.removeWidget(let left91), .removeWidget(let right91)): return left91.hasSameBytes(as: right91)
         case (.putWebhook(let left100), .putWebhook(let right100)): return left100 == right100

@@ -33,6 +33,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case field(CustomFieldRecord)
     case webhook(WebhookRecord)
     case view(ViewRecord)
+    case tokenKey(TokenKey)
+    case endedSessions(EndedSessions)
     case trigger(Trigger)
     case article(ArticleRecord)
     /// An earlier version of an article. It is kept only in the store, not in the in-memory state.
@@ -67,6 +69,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .field: 22
         case .webhook: 23
         case .view: 40
+        case .tokenKey: 52
+        case .endedSessions: 53
         case .trigger: 110
         case .article: 160
         case .articleVersion: 161
@@ -126,6 +130,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(23, value23)
         case .view(let value40):
             writer.put(40, value40)
+        case .tokenKey(let value52):
+            writer.put(52, value52)
+        case .endedSessions(let value53):
+            writer.put(53, value53)
         case .trigger(let value110):
             writer.put(110, value110)
         case .article(let value160):
@@ -189,6 +197,10 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .webhook(try reader.take())
         case 40:
             self = .view(try reader.take())
+        case 52:
+            self = .tokenKey(try reader.take())
+        case 53:
+            self = .endedSessions(try reader.take())
         case 110:
             self = .trigger(try reader.take())
         case 160:
@@ -216,6 +228,10 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
     package var changes: UInt64
     /// The hash of the last entry in the directory's audit chain.
     package var lastChange: SHA256Digest
+    /// Grows with every command that ends customers' sessions. A session holds the value from its start.
+    package var sessionSerial: UInt64
+    /// All customers' sessions with a lower serial have ended.
+    package var sessionFloor: UInt64
     /// Grows with every change of an article.
     package var articlesVersion: UInt64
 
@@ -226,6 +242,8 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         mapVersion: UInt64 = 0,
         changes: UInt64 = 0,
         lastChange: SHA256Digest = DirectoryChangeRecord.root,
+        sessionSerial: UInt64 = 0,
+        sessionFloor: UInt64 = 0,
         articlesVersion: UInt64 = 0
     ) {
         self.now = now
@@ -234,11 +252,15 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         self.mapVersion = mapVersion
         self.changes = changes
         self.lastChange = lastChange
+        self.sessionSerial = sessionSerial
+        self.sessionFloor = sessionFloor
         self.articlesVersion = articlesVersion
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(160, self.articlesVersion)
+        writer.plain(53, self.sessionFloor)
+        writer.plain(52, self.sessionSerial)
         writer.plain(6, self.lastChange)
         writer.plain(5, self.changes)
         writer.plain(4, self.mapVersion)
@@ -254,6 +276,8 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
         self.mapVersion = try reader.plain(4)
         self.changes = try reader.plain(5)
         self.lastChange = try reader.plain(6)
+        self.sessionSerial = try reader.plain(52)
+        self.sessionFloor = try reader.plain(53)
         self.articlesVersion = try reader.plain(160)
     }
 }
@@ -270,8 +294,8 @@ package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
     package var incarnation: UInt64
     /// The version of the replicated formats in use.
     package var version: ClusterVersion
-    /// 32 random bytes known only to the nodes. The nodes use this secret so that callers cannot
-    /// tamper with the tokens they receive.
+    /// 32 random bytes known only to the nodes. They encrypt positions and drafts, and are the first
+    /// `TokenKey`.
     package var secret: [UInt8]
 
     package init(
@@ -306,6 +330,102 @@ package struct ClusterIdentity: Hashable, Sendable, ProtoMessage {
         self.incarnation = try reader.plain(4)
         self.version = try reader.plain(5)
         self.secret = try reader.plain(6)
+    }
+}
+
+/// The key behind all that proves a right without being stored: sealed tokens, upload tokens and the
+/// marks in Message-IDs. There is no row before the first rotation.
+package struct TokenKey: Hashable, Sendable, ProtoMessage {
+    /// 32 random bytes.
+    package var key: [UInt8]
+    /// The number of rotations so far.
+    package var rotations: UInt64
+
+    package init(
+        key: [UInt8] = [],
+        rotations: UInt64 = 0
+    ) {
+        self.key = key
+        self.rotations = rotations
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.rotations)
+        writer.plain(1, self.key)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.key = try reader.plain(1)
+        self.rotations = try reader.plain(2)
+    }
+}
+
+/// A customer's session, which is sealed into its token and stored only when it has ended.
+package struct CustomerSession: Hashable, Sendable, ProtoMessage {
+    /// A random number.
+    package var id: UInt64
+    /// `SystemMeta.session_serial` at the start of the session.
+    package var serial: UInt64
+
+    package init(
+        id: UInt64 = 0,
+        serial: UInt64 = 0
+    ) {
+        self.id = id
+        self.serial = serial
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.serial)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.serial = try reader.plain(2)
+    }
+}
+
+/// The sessions of one customer that have ended before their time.
+package struct EndedSessions: Hashable, Sendable, ProtoMessage {
+    /// See `EndedSessions.customer(_:)`.
+    package var customer: SHA256Digest
+    /// The customer's sessions with a lower serial have ended.
+    package var floor: UInt64
+    /// So have these, oldest first.
+    package var signedOut: [CustomerSession]
+    /// `SystemMeta.session_serial` after the row's last change.
+    package var serial: UInt64
+    package var changedAt: Timestamp
+
+    package init(
+        customer: SHA256Digest,
+        floor: UInt64 = 0,
+        signedOut: [CustomerSession] = [],
+        serial: UInt64 = 0,
+        changedAt: Timestamp = .zero
+    ) {
+        self.customer = customer
+        self.floor = floor
+        self.signedOut = signedOut
+        self.serial = serial
+        self.changedAt = changedAt
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.changedAt)
+        writer.plain(4, self.serial)
+        writer.repeated(3, self.signedOut)
+        writer.plain(2, self.floor)
+        writer.plain(1, self.customer)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.customer = try reader.plain(1)
+        self.floor = try reader.plain(2)
+        self.signedOut = try reader.repeated(3)
+        self.serial = try reader.plain(4)
+        self.changedAt = try reader.plain(5)
     }
 }
 
@@ -776,6 +896,8 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
     /// The signing key, encrypted with a key that the nodes hold. Empty if there is none.
     package var signingKey: [UInt8]
     package var keyMadeAt: Timestamp
+    /// Tells the widget from an earlier one of the same name. Ignored in a command.
+    package var generation: UInt64
 
     package init(
         name: String = "",
@@ -785,7 +907,8 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         greeting: String = "",
         privacyLink: String = "",
         signingKey: [UInt8] = [],
-        keyMadeAt: Timestamp = .zero
+        keyMadeAt: Timestamp = .zero,
+        generation: UInt64 = 0
     ) {
         self.name = name
         self.queue = queue
@@ -795,9 +918,11 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         self.privacyLink = privacyLink
         self.signingKey = signingKey
         self.keyMadeAt = keyMadeAt
+        self.generation = generation
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(52, self.generation)
         writer.plain(8, self.keyMadeAt)
         writer.plain(7, self.signingKey)
         writer.plain(6, self.privacyLink)
@@ -817,6 +942,7 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         self.privacyLink = try reader.plain(6)
         self.signingKey = try reader.plain(7)
         self.keyMadeAt = try reader.plain(8)
+        self.generation = try reader.plain(52)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -828,6 +954,7 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         guard left.privacyLink.hasSameBytes(as: right.privacyLink) else { return false }
         guard left.signingKey == right.signingKey else { return false }
         guard left.keyMadeAt == right.keyMadeAt else { return false }
+        guard left.generation == right.generation else { return false }
         return true
     }
 }
@@ -1348,6 +1475,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case field = 22
         case webhook = 23
         case view = 40
+        case tokenKey = 52
         case trigger = 110
         case article = 160
 
@@ -1369,6 +1497,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .field: "field"
             case .webhook: "webhook"
             case .view: "view"
+            case .tokenKey: "token-key"
             case .trigger: "trigger"
             case .article: "article"
             }

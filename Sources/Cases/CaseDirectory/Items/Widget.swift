@@ -38,6 +38,7 @@ extension WidgetRecord: DirectoryItem {
         guard privacyLink.isEmpty || Self.isWebAddress(privacyLink) else {
             throw .invalid(field: "widget.privacy_link", reason: "takes a link with https://")
         }
+        generation = state.widget(name)?.generation ?? state.directoryVersion
         if signingKey.isEmpty, let known = state.widget(name) {
             (signingKey, keyMadeAt) = (known.signingKey, known.keyMadeAt)
         }

@@ -102,6 +102,9 @@ extension SystemState {
         case .openCluster:
             let record = restoration.map(SystemRecord.restoration)
             return AuditedRow(subject: .restoration, name: "", record: record)
+        case .rotateTokenKey:
+            let record = TokenKey(rotations: rotatedKey?.rotations ?? 0)
+            return AuditedRow(subject: .tokenKey, name: "", record: .tokenKey(record))
         case .addQuestion(_, let name):
             let record = article(name)?.withoutSecrets.record
             return AuditedRow(subject: .article, name: name, record: record)

@@ -46,6 +46,8 @@ enum RecordKind: UInt8 {
     case change = 16
     case backup = 19
     case restoration = 20
+    case tokenKey = 52
+    case endedSessions = 53
     case articleVersion = 161
     case notificationMark = 240
 }
@@ -60,6 +62,8 @@ extension SystemRecord {
         case .settings: Self.key(.settings, "")
         case .backup: Self.key(.backup, "")
         case .restoration: Self.key(.restoration, "")
+        case .tokenKey: Self.key(.tokenKey, "")
+        case .endedSessions(let row): Self.key(.endedSessions, "\(row.customer)")
         case .presence(let record): Self.key(.presence, record.principal.rawValue)
         case .notificationMark(let mark): Self.key(.notificationMark, mark.principal.rawValue)
         case .token(let token): Self.key(.token, token.id)

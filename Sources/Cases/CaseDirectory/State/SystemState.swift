@@ -41,6 +41,9 @@ package struct SystemState: Sendable, Equatable {
     var blockedTable = Table<TextKey, BlockedSenderRecord>()
     var fieldTable = Table<TextKey, CustomFieldRecord>()
     var articleTable = Table<TextKey, ArticleRecord>()
+    var endedSessionTable = Table<TextKey, EndedSessions>()
+    /// Nil before the first rotation.
+    var rotatedKey: TokenKey?
     var results = ResultMemory()
     /// The ids of removed principals.
     var formerNames = Table<TextKey, PrincipalID>()
@@ -121,6 +124,8 @@ package struct SystemState: Sendable, Equatable {
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = id
         case .backup(let record): backup = record
         case .restoration(let record): restoration = record
+        case .tokenKey(let record): rotatedKey = record
+        case .endedSessions(let row): endedSessionTable[TextKey("\(row.customer)")] = row
         case .change, .articleVersion: break
         default: setRow(of: record.requiredItem, isPresent: true)
         }
@@ -141,8 +146,9 @@ package struct SystemState: Sendable, Equatable {
         case .result(let result): results.remove(result.digest)
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = nil
         case .backup: backup = nil
+        case .endedSessions(let row): endedSessionTable[TextKey("\(row.customer)")] = nil
         case .member(let record): memberTable[record.member.id] = nil
-        case .meta, .cluster, .restoration, .shard, .settings, .change, .articleVersion:
+        case .meta, .cluster, .restoration, .shard, .settings, .tokenKey, .change, .articleVersion:
             preconditionFailure("these rows are never erased")
         default: setRow(of: record.requiredItem, isPresent: false)
         }

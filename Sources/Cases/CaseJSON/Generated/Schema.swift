@@ -123,6 +123,7 @@ message InviteResponse
 message SignInRequest
 message SignInResponse
 message SignOutRequest
+message RotateTokenKeyRequest
 message Token
 message ListTokensResponse
 message SetupProgress
@@ -245,6 +246,8 @@ message WelcomeResponse
 message SetUpRequest
 message RequestLinkRequest
 message RequestLinkResponse
+message DescribeLinkRequest
+message LinkAccount
 message OpenLinkRequest
 message SignInToken
 message SuggestRequest
@@ -776,6 +779,7 @@ field SignInRequest 1 idempotency_key idempotencyKey string plain
 field SignInResponse 1 secret secret string plain
 field SignInResponse 2 expires_at expiresAt int64 plain
 field SignOutRequest 1 idempotency_key idempotencyKey string plain
+field RotateTokenKeyRequest 1 idempotency_key idempotencyKey string plain
 field Token 1 token_id tokenId string plain
 field Token 2 principal principal string plain
 field Token 3 created_at createdAt int64 plain
@@ -1309,11 +1313,14 @@ field SetUpRequest 7 zone zone string plain
 field SetUpRequest 8 queue_name queueName string plain
 field RequestLinkRequest 1 email email string plain
 field RequestLinkRequest 2 for_customer forCustomer bool plain
-field RequestLinkRequest 3 browser_secret browserSecret string plain
 field RequestLinkRequest 4 language language string plain
+reserved RequestLinkRequest browser_secret browserSecret
+field DescribeLinkRequest 1 secret secret string plain
+field LinkAccount 1 display_name displayName string plain
+field LinkAccount 2 email email string plain
 field OpenLinkRequest 1 idempotency_key idempotencyKey string plain
 field OpenLinkRequest 2 secret secret string plain
-field OpenLinkRequest 3 browser_secret browserSecret string plain
+reserved OpenLinkRequest browser_secret browserSecret
 field SignInToken 1 token token string plain
 field SuggestRequest 1 text text string plain
 field SuggestRequest 2 case_id caseId string plain
@@ -1653,6 +1660,7 @@ method /casecluster.v1.Directory/UnblockSender BlockedSenderRequest DirectoryRec
 method /casecluster.v1.Directory/ListBlockedSenders ListDirectoryRequest ListBlockedSendersResponse
 method /casecluster.v1.Directory/Board BoardRequest BoardResponse
 method /casecluster.v1.Directory/RevokeToken NameRequest DirectoryReceipt
+method /casecluster.v1.Directory/RotateTokenKey RotateTokenKeyRequest DirectoryReceipt
 method /casecluster.v1.Directory/SignIn SignInRequest SignInResponse
 method /casecluster.v1.Directory/SignOut SignOutRequest DirectoryReceipt
 method /casecluster.v1.Directory/Invite InviteRequest InviteResponse
@@ -1708,6 +1716,7 @@ method /casecluster.v1.Mailboxes/Test TestMailboxRequest TestMailboxResponse
 method /casecluster.v1.Access/Welcome WelcomeRequest WelcomeResponse
 method /casecluster.v1.Access/SetUp SetUpRequest SignInToken
 method /casecluster.v1.Access/RequestLink RequestLinkRequest RequestLinkResponse
+method /casecluster.v1.Access/DescribeLink DescribeLinkRequest LinkAccount
 method /casecluster.v1.Access/OpenLink OpenLinkRequest SignInToken
 method /casecluster.v1.Assistant/Suggest SuggestRequest Suggestions
 method /casecluster.v1.Assistant/Evaluate EvaluateRequest EvaluateResponse

@@ -232,7 +232,7 @@ extension CaseClient {
             try await client.read(DirectoryMethods.listViews, .init(), options).views
         }
 
-        /// Removes a widget, which ends the tokens of its visitors. Their cases stay.
+        /// Removes a widget, which ends the tokens of its visitors for good. Their cases stay.
         /// - Parameters:
         ///   - name: A principal's, team's or queue's name, or a token's id. Required.
         ///   - options: The idempotency key, deadline and token of this call.
@@ -320,6 +320,16 @@ extension CaseClient {
             try await client.command(DirectoryMethods.revokeToken, .with { $0.name = name }, options).directoryVersion
         }
 
+        /// Replaces the key that seals customers' links, sessions and chat tokens, which all stop working.
+        /// Call it when a disk or a backup may have been read by somebody else. Requires an admin.
+        /// - Parameters:
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func rotateTokenKey(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(DirectoryMethods.rotateTokenKey, .init(), options)
+        }
+
         /// Starts a browser session for the principal whose token authenticates the call. This is the only
         /// call that accepts a one-time sign-in token.
         /// - Parameters:
@@ -331,8 +341,8 @@ extension CaseClient {
             try await client.command(DirectoryMethods.signIn, .init(), options)
         }
 
-        /// Ends the calling session. Other tokens stay valid. A session started from a mail link expires
-        /// on its own.
+        /// Ends the calling session. Other tokens stay valid, and so does the link in an email about a
+        /// case.
         /// - Parameters:
         ///   - options: The idempotency key, deadline and token of this call.
         public func signOut(
@@ -1031,9 +1041,9 @@ extension CaseClient {
             try await client.command(AccessMethods.setUp, request, options).token
         }
 
-        /// Emails a sign-in link that works once, for 10 minutes, and only together with `browser_secret`.
-        /// The response comes before any work is done, and is the same for an unknown address and above a
-        /// limit. An address gets at most three links an hour.
+        /// Emails a sign-in link that works once, in any browser, for 2 hours. The response comes before
+        /// any work is done, and is the same for an unknown address and above a limit. An address gets at
+        /// most three links an hour, and a new link leaves the earlier ones valid.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The deadline and token of this call.
@@ -1044,21 +1054,31 @@ extension CaseClient {
             _ = try await client.write(AccessMethods.requestLink, request, options)
         }
 
-        /// Exchanges a requested link for a token. Refused as `unauthenticated`, here or by
-        /// Directory.SignIn, if the link has expired or was used. A wrong `browser_secret` is refused
-        /// likewise, and does not use the link up.
+        /// Returns the account that a link signs in, and does not use the link up. Show it before
+        /// OpenLink, because the link may be somebody else's. Refused as `unauthenticated` if the link is
+        /// unknown or has expired.
         /// - Parameters:
         ///   - secret: The text after `#` in the link. Required.
-        ///   - browserSecret: The value that the link was requested with. Required.
+        ///   - options: The deadline and token of this call.
+        public func describeLink(
+            _ secret: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> LinkAccount {
+            try await client.read(AccessMethods.describeLink, .with { $0.secret = secret }, options)
+        }
+
+        /// Exchanges a link for a token. Refused as `unauthenticated`, here or by Directory.SignIn, if the
+        /// link has expired or was used.
+        /// - Parameters:
+        ///   - secret: The text after `#` in the link. Required.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The token.
         @discardableResult
         public func openLink(
             _ secret: String,
-            browserSecret: String,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> String {
-            try await client.command(AccessMethods.openLink, .with { $0.secret = secret; $0.browserSecret = browserSecret }, options).token
+            try await client.command(AccessMethods.openLink, .with { $0.secret = secret }, options).token
         }
     }
 }

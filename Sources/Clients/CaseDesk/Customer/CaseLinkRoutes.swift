@@ -74,12 +74,12 @@ extension DeskRoutes {
             } else if error.code == .notFound {
                 form.reject("", t("The case now belongs to another customer, or was removed."))
             } else if error.isWrongToken, error.kind != .tooLong {
-                form.reject(
-                    "",
-                    t(
-                        "This link does not work. Open the link in our latest email, or reply to that email."
-                    )
+                let words = t(
+                    "This link does not work any more. Ask for a new link to your cases, or reply to our email."
                 )
+                // The page with a response to a solution stays, so that the customer's words do.
+                if answer == nil { return try await refuse(.customer, t, words) }
+                form.reject("", words)
                 (form.values["token"], status) = ("", .unauthorized)
             } else {
                 form.reject(error, fields: ["reason": "text"])

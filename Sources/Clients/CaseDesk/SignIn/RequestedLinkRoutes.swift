@@ -1,32 +1,23 @@
 import CaseClient
+import HTTP1Transport
 import Hummingbird
 import Translations
 
-// A requested link works only with a secret that the asking browser keeps in a cookie.
+// Asking for a sign-in link, and opening one.
 extension DeskRoutes {
-    /// How long a browser keeps the secret that its requested links need. It outlasts the links.
-    private static let browserSecretSeconds = 3_600
-
-    private var browserCookieName: String { isSecure ? "__Host-sign-in" : "sign-in" }
-
-    func requestLink(
-        _ audience: SignInPage.Audience,
-        _ request: Request,
-        _ form: Form
-    ) async throws -> Response {
-        var form = form
-        // Keep an earlier secret, so that asking again does not end the link that is on its way.
-        let known = request.cookies[browserCookieName]?.value ?? ""
-        let isOurs = known.utf8.count == 64 && known.allSatisfy { $0.isASCII && $0.isHexDigit }
-        let secret = isOurs ? known : Self.makeBrowserSecret()
+    func requestLink(_ audience: SignInPage.Audience, _ submitted: Form) async throws -> Response {
+        var form = submitted
         let email = form.required("email")
+        var options = CaseCallOptions()
+        options.sender = HTTP1Connection.current?.senderAddress
         do throws(CaseClientError) {
             if form.isValid {
                 try await client.access.requestLink(
                     .with {
                         ($0.email, $0.forCustomer) = (email, audience == .customer)
-                        ($0.browserSecret, $0.language) = (secret, form.t.code)
-                    }
+                        $0.language = form.t.code
+                    },
+                    options: options
                 )
             }
         } catch {
@@ -37,45 +28,36 @@ extension DeskRoutes {
         guard form.isValid, page.welcome.emailsLinks else {
             return html(page.html, status: .badRequest)
         }
-        var response = html(page.sent)
-        response.setCookie(
-            try Cookie.validated(
-                name: browserCookieName,
-                value: secret,
-                maxAge: Self.browserSecretSeconds,
-                path: "/",
-                secure: isSecure,
-                httpOnly: true,
-                sameSite: .lax
+        return html(page.sent)
+    }
+
+    /// Says in plain text whose account a link signs in. A stranger may have sent their own link,
+    /// to read what its user then writes.
+    func describeLink(_ form: Form) async throws -> Response {
+        do {
+            let account = try await client.access.describeLink(form["token"])
+            let (t, name, email) = (form.t, account.displayName, account.email)
+            let who = name.isEmpty || email.isEmpty ? name + email : "\(name) (\(email))"
+            let words = t("This link signs you in as \(who). Continue only if that is you.")
+            return Response(
+                status: .ok,
+                headers: [.contentType: "text/plain; charset=utf-8"],
+                body: ResponseBody(byteBuffer: ByteBuffer(string: words))
             )
-        )
-        return response
+        } catch let error as CaseClientError where error.isWrongToken {
+            return Response(status: .unauthorized)
+        }
     }
 
-    /// Returns 256 random bits as 64 hexadecimal digits.
-    private static func makeBrowserSecret() -> String {
-        (0..<64).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined()
-    }
-
-    @Sendable func openLink(_ request: Request, _ form: Form) async throws -> Response {
-        // Without a script, an invitation's token is pasted into the same field.
-        guard form["token"].hasPrefix("ccm_") else { return try await signIn(form) }
+    func openLink(_ form: Form) async throws -> Response {
         do {
             let token = try await client.access.openLink(
                 form["token"],
-                browserSecret: request.cookies[browserCookieName]?.value ?? "",
                 options: CaseCallOptions(idempotencyKey: form["key"])
             )
             return try await startSession(token, form)
         } catch let error as CaseClientError where error.isWrongToken {
-            let t = form.t
-            return try await refuse(
-                SignInPage.Audience(rawValue: form["for"]) ?? .staff,
-                t,
-                t(
-                    "This link has expired, was already used, or was requested in another browser. Ask for a new one here."
-                )
-            )
+            return try await refuseLink(form)
         }
     }
 }

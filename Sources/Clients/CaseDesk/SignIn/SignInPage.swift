@@ -5,9 +5,9 @@ import WebPages
 /// The page on which staff or customers ask for a sign-in link, and which those links open.
 ///
 /// A link's secret is in its fragment, which browsers do not send. `link.js` therefore moves it into
-/// one of the page's templates.
+/// the page's template.
 struct SignInPage {
-    enum Audience: String {
+    enum Audience {
         case staff
         case customer
 
@@ -33,7 +33,7 @@ struct SignInPage {
             title: audience == .staff ? t("Sign in") : t("See your cases"),
             """
             <div data-sign-in>\(Frame.alert(form.errors[""] ?? ""))\(byEmail)\(audience == .staff ? otherWays : nil)</div>
-            \(templates)
+            \(template)
             """
         )
     }
@@ -52,9 +52,9 @@ struct SignInPage {
             title: t("Check your email"),
             """
             <div data-sign-in><p role="status">\(words)</p>
-            <p>\(t("Open it in this browser within 10 minutes. It works once."))</p>
-            <p class="soft">\(t("No email? Look in your spam folder. An address gets at most three links an hour."))</p>
-            <p><a class="link" href="\(audience.path)">\(t("Try again"))</a></p></div>\(templates)
+            <p>\(t("It works once, in any browser, for 2 hours."))</p>
+            <p class="soft">\(t("No email? Look in your spam folder. An address gets at most three links an hour, and the earlier ones still work."))</p>
+            <p><a class="link" href="\(audience.path)">\(t("Try again"))</a></p></div>\(template)
             """
         )
     }
@@ -130,21 +130,15 @@ struct SignInPage {
             """
     }
 
-    /// An invitation waits for a click, because a mail scanner would use it up. A requested link
-    /// needs none: it works only with the cookie of the browser that asked.
-    private var templates: HTML {
-        func template(_ kind: String, _ action: String, _ words: String) -> HTML {
-            """
-            <template data-link="\(kind)"><p>\(words)</p><form class="form" method="post" action="\(action)">\(Frame.hidden("key", key))\
-            \(Frame.hidden("for", audience.rawValue))<input type="hidden" name="token"><button class="primary">\(t("Sign in"))</button></form></template>
-            """
-        }
-        return """
-            \(template("invitation", "/signin", t("Welcome! This link signs you in, in this browser.")))\
-            \(template("requested", "/signin/link", t("Signing you in…")))
-            <noscript><p class="soft">\(t("Sign-in links need JavaScript. Without it, paste the text after # as the token."))</p>
-            <form class="form" method="post" action="/signin/link">\(Frame.hidden("key", key))\(Frame.hidden("for", audience.rawValue))
-            <label>\(t("Token from the link"))<input name="token" autocomplete="off"></label><button>\(t("Sign in"))</button></form></noscript>
-            """
+    /// A link waits for a press on its button, because a mail scanner would use it up. `link.js`
+    /// enables the button once the page names the account.
+    private var template: HTML {
+        """
+        <template data-link><p role="status">\(t("Checking your link…"))</p><form class="form" method="post" action="/signin/link">\
+        \(Frame.hidden("key", key))<input type="hidden" name="token"><button class="primary" disabled>\(t("Sign in"))</button></form></template>
+        <noscript><p class="soft">\(t("Sign-in links need JavaScript. Without it, paste the text after # as the token."))</p>
+        <form class="form" method="post" action="/signin/link">\(Frame.hidden("key", key))
+        <label>\(t("Token from the link"))<input name="token" autocomplete="off"></label><button>\(t("Sign in"))</button></form></noscript>
+        """
     }
 }

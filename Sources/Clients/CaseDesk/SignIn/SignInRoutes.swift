@@ -18,20 +18,21 @@ extension DeskRoutes {
             router.get(RouterPath(audience.path)) { request, _ in
                 try await anonymous(request) { html(try await signInPage(audience, Form($0)).html) }
             }
-            publicForm(router, audience.requestPath) { try await requestLink(audience, $0, $1) }
+            publicForm(router, audience.requestPath) { try await requestLink(audience, $0) }
         }
         for path: RouterPath in ["signin/email", "signin/link"] {
             router.get(path) { _, _ in Response.redirect(to: "/signin") }
         }
-        publicForm(router, "signin") { _, form in try await signIn(form) }
-        publicForm(router, "signin/link", openLink)
+        publicForm(router, "signin") { try await signIn($0) }
+        publicForm(router, "signin/link") { try await openLink($0) }
+        publicForm(router, "signin/account") { try await describeLink($0) }
         router.post("signout") { request, _ in
             try await anonymous(request) { _ in try await signOut(request) }
         }
         router.get("setup") { request, _ in
             try await anonymous(request) { try await firstAccountPage(Form($0)) }
         }
-        publicForm(router, "setup") { _, form in try await setUp(form) }
+        publicForm(router, "setup") { try await setUp($0) }
     }
 
     /// Runs a route that needs no session. A failed call becomes an error page.
@@ -50,11 +51,11 @@ extension DeskRoutes {
     private func publicForm(
         _ router: DeskRouter,
         _ path: String,
-        _ body: @escaping @Sendable (Request, Form) async throws -> Response
+        _ body: @escaping @Sendable (Form) async throws -> Response
     ) {
         router.post(RouterPath(path)) { request, _ in
             try await anonymous(request) { t in
-                try await body(request, Form(t, values(request, upTo: Self.signInBytesMax)))
+                try await body(Form(t, values(request, upTo: Self.signInBytesMax)))
             }
         }
     }
@@ -78,12 +79,18 @@ extension DeskRoutes {
                     ? t("This field is required.") : t("This token is not valid, or has expired.")
                 return try await refuse(.staff, t, words, at: "token")
             }
-            return try await refuse(
-                Self.isCustomers(token) ? .customer : .staff,
-                t,
-                t("This link has expired, or was already used.")
-            )
+            return try await refuseLink(form)
         }
+    }
+
+    /// Shows the page on which the holder of a link that does not work can ask for a new one.
+    func refuseLink(_ form: Form) async throws -> Response {
+        let t = form.t
+        return try await refuse(
+            Self.isCustomers(form["token"]) ? .customer : .staff,
+            t,
+            t("This link has expired, or was already used.")
+        )
     }
 
     func refuse(

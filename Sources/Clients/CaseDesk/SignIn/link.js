@@ -1,16 +1,28 @@
+import { fetchWhole } from "../Frame/pending.js";
+
+const retryMs = 2000;
+
 // A link carries its secret in the URL fragment, which browsers never send to a server.
-function openLink() {
+async function openLink() {
   const place = document.querySelector("[data-sign-in]");
-  const secret = location.hash.slice(1);
-  if (!place || !secret) return;
+  const token = location.hash.slice(1);
+  if (!place || !token) return;
   history.replaceState(null, "", location.pathname);
-  const isRequested = secret.startsWith("ccm_");
-  const template = document.querySelector(`template[data-link=${isRequested ? "requested" : "invitation"}]`);
-  place.replaceChildren(template.content.cloneNode(true));
-  const form = place.querySelector("form");
-  form.elements.token.value = secret;
-  if (isRequested) form.requestSubmit();
-  else form.querySelector("button").focus();
+  place.replaceChildren(document.querySelector("template[data-link]").content.cloneNode(true));
+  const form = place.querySelector("form"), button = form.querySelector("button");
+  form.elements.token.value = token;
+  while (form.isConnected) {
+    const answer = await fetchWhole("/signin/account", { method: "POST", body: new URLSearchParams({ token }) }).catch(() => null);
+    if (!form.isConnected) return;
+    // The response to a link that does not work has the form that asks for a new one.
+    if (answer?.status === 401) return form.submit();
+    if (answer?.ok) {
+      place.querySelector("[role=status]").textContent = answer.text;
+      button.disabled = false;
+      return button.focus();
+    }
+    await new Promise(resolve => setTimeout(resolve, retryMs));
+  }
 }
 
 // The setup link keeps its fragment, so that the page can be reloaded.

@@ -17,7 +17,7 @@ struct TokenCommand: AsyncParsableCommand {
             it. The last working admin token can't be revoked. If it is lost, create another with \
             "casenode admin-token".
             """,
-        subcommands: [Issue.self, List.self, Revoke.self]
+        subcommands: [Issue.self, List.self, Revoke.self, RotateKey.self]
     )
 
     struct Issue: AsyncParsableCommand {
@@ -116,6 +116,29 @@ struct TokenCommand: AsyncParsableCommand {
         func run() async throws {
             try await target.change("is revoked") { session, name in
                 try await session.client.directory.revokeToken(name, options: session.call)
+            }
+        }
+    }
+
+    struct RotateKey: AsyncParsableCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "rotate-key",
+            abstract: "Replace the key of customers' links, sessions and chats.",
+            discussion: """
+                Do this if a node's disk or a backup may be in the wrong hands. Customers are \
+                signed out, open chats end, and the links in earlier emails lead to a page where \
+                customers ask for a new one. The tokens in "token list" are not affected.
+                """
+        )
+
+        @OptionGroup var keyOption: KeyOption
+        @OptionGroup var global: GlobalOptions
+
+        func run() async throws {
+            try await Session.run(global, key: keyOption.key) { session in
+                try await session.client.directory.rotateTokenKey(options: session.call)
+                let json: JSONValue = ["rotated": true]
+                try session.show(json, "the token key is rotated\n")
             }
         }
     }

@@ -87,12 +87,12 @@ package enum LinkSecrets {
         guard cursor.character() == UInt8(ascii: "c") else { return nil }
         cursor.skipGap()
         let kindStart = cursor
-        guard let kind = cursor.character(), "lmtsx".utf8.contains(kind) else { return nil }
+        guard let kind = cursor.character(), "ltsx".utf8.contains(kind) else { return nil }
         var indexes = kindStart.indexes(upTo: cursor.position)
         cursor.skipGap()
         // Proofpoint writes "-5F" for "_".
         guard cursor.skip("-5f") || cursor.character() == UInt8(ascii: "_") else { return nil }
-        let isLink = "lmx".utf8.contains(kind)
+        let isLink = "lx".utf8.contains(kind)
         var (count, digits) = (0, 0)
         var end = cursor.position
         while count < (isLink ? linkCharactersMax : tokenCharacters) {

@@ -32,7 +32,7 @@ import Testing
         link.utf8.map { "%" + String($0, radix: 16) }.joined(), wrapped(link, at: 28, by: "\n> > "),
         wrapped(link, at: 72, by: " \r\n"), wrapped(link, at: 20, by: "<wbr>"),
         wrapped(link, at: 33, by: "</a><br>&gt; "), wrapped(link, at: 27, by: "=\r\n"),
-        "\(link)<\(link)>", link.replacing("case#ccl_", with: "signin#ccm_"),
+        "\(link)<\(link)>", link.replacing("case#", with: "my/signin#"),
     ])
     func secretIsBlankedInAnyDisguise(link: String) {
         let blanked = LinkSecrets.blanked("See \(link)\nRegards, Ann")

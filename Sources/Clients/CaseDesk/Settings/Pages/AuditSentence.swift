@@ -95,6 +95,7 @@ struct AuditSentence {
                 changed: t.markup("\(who) changed node \(what).")
             )
         case "provider": t.markup("\(who) set up the email provider \(what).")
+        case "token-key": t.markup("\(who) rotated the token key.")
         case "restoration": t.markup("\(who) opened the restored cluster.")
         default: t.markup("\(who) changed the settings.")
         }

@@ -48,7 +48,7 @@ struct TokensPage {
             data: data,
             actions: #"<a class="button" href="/api" target="_blank">\#(t("API reference"))</a>"#,
             notice: notice,
-            content: #"\#(create)<section class="apart">\#(table)</section>"#
+            content: #"\#(create)<section class="apart">\#(table)</section>\#(tokenKey)"#
         ).html
     }
 
@@ -60,6 +60,26 @@ struct TokensPage {
             \(SettingsPage.secret(secret, t))<section><h2>\(t("Try it"))</h2><div class="snippet"><pre><code id="call" translate="no">\(call)</code></pre>\
             <button type="button" data-copy="\(call)" data-copied="\(t("Copied"))">\(t("Copy code"))</button></div></section>
             """
+    }
+
+    private var tokenKey: HTML {
+        let rotate = SettingsPage.confirmed(
+            t("Rotate key"),
+            t(
+                "Customers are signed out, open chats end, and the links in earlier emails lead to a page where customers ask for a new one. Staff and API tokens are not affected."
+            ),
+            SettingsPage.button(
+                t("Rotate token key"),
+                action: data.url("\(data.section.path)/rotate"),
+                ["key": data.key],
+                look: "danger"
+            )
+        )
+        let use = t(
+            "This key protects customers' links, sessions and chats. Rotate it if a node's disk or a backup may be in the wrong hands."
+        )
+        return
+            #"<section class="apart"><h2>\#(t("Token key"))</h2><p>\#(use)</p>\#(rotate)</section>"#
     }
 
     private var table: Table {

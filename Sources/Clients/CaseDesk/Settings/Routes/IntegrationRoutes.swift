@@ -11,19 +11,29 @@ extension DeskRoutes {
         }
         post(router, path, .tokens, createToken)
         post(router, "\(path)/revoke", .tokens) { calls, data, form in
-            let error = try await Self.failure {
+            try await showingTokens(data.t("Revoked"), calls, data) {
                 try await client.directory.revokeToken(form["id"], options: calls.options)
             }
-            let notice =
-                error.map { SettingsPage.failure(data.t.refusal($0)) }
-                ?? SettingsPage.success(data.t("Revoked"))
-            let page = TokensPage(
-                data: try await calls.load(data),
-                form: Form(data.t),
-                notice: notice
-            )
-            return html(page.html, status: error.map(Self.status) ?? .ok)
         }
+        post(router, "\(path)/rotate", .tokens) { calls, data, form in
+            try await showingTokens(data.t("The token key was rotated."), calls, data) {
+                try await client.directory.rotateTokenKey(options: calls.options(key: form["key"]))
+            }
+        }
+    }
+
+    /// Runs `step`, and shows the page of tokens with `success` or the reason for the failure.
+    private func showingTokens(
+        _ success: String,
+        _ calls: SettingsCalls,
+        _ data: SettingsData,
+        _ step: () async throws -> Void
+    ) async throws -> Response {
+        let error = try await Self.failure { try await step() }
+        let notice =
+            error.map { SettingsPage.failure(data.t.refusal($0)) } ?? SettingsPage.success(success)
+        let page = TokensPage(data: try await calls.load(data), form: Form(data.t), notice: notice)
+        return html(page.html, status: error.map(Self.status) ?? .ok)
     }
 
     @Sendable private func createToken(

@@ -11,8 +11,8 @@ import ShardRuntime
 // caller share one budget.
 extension ServiceContext {
     /// An expensive call counts as this many ordinary calls toward the rate limit. Queries to all
-    /// shards are expensive. So are sign-ins, because each one causes a replicated write that
-    /// nothing else throttles.
+    /// shards are expensive. So are sign-ins and sign-outs, because each one causes a replicated
+    /// write that nothing else throttles.
     private static let dearCost: Int64 = 10
     /// The least charge for a request that may be stored, in KiB: its idempotency key and its entries.
     private static let keyKibibytes: Int64 = 1
@@ -23,6 +23,7 @@ extension ServiceContext {
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
         CasesMethods.desk.path, DirectoryMethods.signIn.path, CustomersMethods.get.path,
         CustomersMethods.find.path, AssistantMethods.suggest.path, AssistantMethods.evaluate.path,
+        DirectoryMethods.signOut.path,
     ]
 
     /// Admission control for all client calls. Authenticates the caller and checks the rate limit
@@ -55,7 +56,7 @@ extension ServiceContext {
         guard actor.role != .intake || call.path == IntakeMethods.submit.path else {
             throw .forbidden(actor.role, needs: "a token that does not belong to an intake channel")
         }
-        guard !actor.isVisitor || VisitorAccess.permits(call.path, to: actor) else {
+        guard !actor.isVisitor || SealedToken.permits(call.path, toVisitor: actor) else {
             throw .forbidden(actor.role, needs: "a token that is not a visitor's")
         }
         let settings = system.machine.version.state.settings

@@ -39,23 +39,13 @@ extension ServiceContext {
         let version = system.machine.version
         let now = clock.now()
         if let known = callers.find(header, version, at: now) { return known }
-        if let link = CaseAccess(header: header, seal) {
-            guard link.expiresAt > now else { throw .unauthenticated }
-            callers.remember(header, version, link.actor, until: link.expiresAt)
-            return link.actor
-        }
-        if let session = CustomerAccess(sessionIn: header, seal) {
-            guard session.expiresAt > now else { throw .unauthenticated }
-            let actor = session.actor(in: version.state)
-            callers.remember(header, version, actor, until: session.expiresAt)
-            return actor
-        }
-        if let access = VisitorAccess(header: header, seal) {
-            guard access.expiresAt > now, version.state.widget(access.widget) != nil else {
+        if let token = sealedToken(in: header) {
+            guard token.kind != .signInLink, token.isValid(at: now, in: version.state) else {
                 throw .unauthenticated
             }
-            callers.remember(header, version, access.actor, until: access.expiresAt)
-            return access.actor
+            let actor = token.actor(in: version.state)
+            callers.remember(header, version, actor, until: token.expiresAt)
+            return actor
         }
         guard let hash = BearerToken.hash(in: header) else { throw .unauthenticated }
         let found = version.state.authenticate(tokenHash: hash, at: now, toSignIn: toSignIn)

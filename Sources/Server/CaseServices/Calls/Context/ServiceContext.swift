@@ -37,7 +37,10 @@ package final class ServiceContext: Sendable {
     let articleIndex = ArticleIndex()
     let articleVectors = ArticleVectors()
     let nodeProblems = NodeProblems()
+    /// Encrypts what grants no right: positions, and the keys of drafts. Its key never changes.
     let seal: TokenSeal
+    /// Encrypts a ``SealedToken``. Its key follows the directory's token key.
+    let tokenSeal: TokenSeal
     let secretKeys: SecretKeys
     /// True if the node serves a read-only copy of the data, restored from a backup.
     let isReadOnly: Bool
@@ -64,6 +67,10 @@ package final class ServiceContext: Sendable {
         isReadOnly = system.machine.state.restoration?.isReadOnly == true
         presence = NodePresence(node: node, clock: clock)
         seal = TokenSeal { system.machine.version.state.cluster?.secret ?? [] }
+        tokenSeal = TokenSeal {
+            let key = system.machine.version.state.tokenKey
+            return SHA256Digest(authenticating: Array("sealed token".utf8), key: key).bytes
+        }
     }
 
     /// The directory and settings, as of the last applied command of the system group.

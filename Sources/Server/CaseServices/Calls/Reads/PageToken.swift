@@ -58,7 +58,7 @@ final class TokenSeal: Sendable {
     private let salt = ServiceContext.randomBytes(32)
     private let counter = Atomic<UInt64>(0)
 
-    /// `key` returns the cluster's secret.
+    /// `key` returns the current key, of 32 bytes.
     init(key: @escaping @Sendable () -> [UInt8]) { self.key = key }
 
     func seal(_ bytes: [UInt8]) -> [UInt8] {

@@ -14,6 +14,7 @@ struct AccessService: Sendable {
     /// The size limit of a request without a token. It fits the setup form's fields several times.
     private static let requestBytesMax = 8 << 10
     private static let invitationLifetime = TimeSpan.days(7)
+    private static let setupTokenLifetime = TimeSpan.seconds(600)
     /// The longest address that SMTP carries (RFC 5321).
     private static let addressBytesMax = 254
 
@@ -35,8 +36,11 @@ struct AccessService: Sendable {
         context.serveAnybody(&router, AccessMethods.welcome) { request, _ in welcome(request) }
         context.serveAnybody(&router, AccessMethods.setUp) { request, _ in try await setUp(request)
         }
-        context.serveAnybody(&router, AccessMethods.requestLink) { request, _ in
-            try requestLink(request)
+        context.serveAnybody(&router, AccessMethods.requestLink) { request, call in
+            try requestLink(request, call)
+        }
+        context.serveAnybody(&router, AccessMethods.describeLink) { request, _ in
+            try await describeLink(request)
         }
         context.serveAnybody(&router, AccessMethods.openLink) { request, _ in
             try await openLink(request)
@@ -57,7 +61,7 @@ struct AccessService: Sendable {
     @Sendable private func setUp(_ request: SetUpRequest) async throws -> SignInToken {
         let state = context.system.machine.state
         let secret = TokenSecret(text: request.secret)
-        guard state.cluster != nil, secret.hash == context.seal.setupSecret.hash else {
+        guard state.cluster != nil, secret.hash == context.tokenSeal.setupSecret.hash else {
             throw WireError.unauthenticated
         }
         let token = secret.derived(" " + Self.key(of: request))
@@ -96,7 +100,7 @@ struct AccessService: Sendable {
                 hasAdminPermission: true,
                 email: request.email
             ),
-            token: token.signIn(id, until: context.clock.now() + RequestedLink.lifetime),
+            token: token.signIn(id, until: context.clock.now() + Self.setupTokenLifetime),
             settings: settings,
             queueTitle: request.queueName
         )
@@ -104,27 +108,53 @@ struct AccessService: Sendable {
 
     // MARK: Requested links
 
-    @Sendable private func requestLink(_ request: RequestLinkRequest) throws -> RequestLinkResponse
-    {
+    @Sendable private func requestLink(
+        _ request: RequestLinkRequest,
+        _ call: RPCContext
+    ) throws -> RequestLinkResponse {
         let contact = try Self.contact(request.email)
-        guard RequestedLink.browserSecretBytes.contains(request.browserSecret.utf8.count) else {
-            throw WireError.invalid("browser_secret", "takes 32 to 128 random characters")
-        }
-        links.start(request, contact: contact)
+        try links.start(request, contact: contact, from: context.callerNetwork(call))
         return RequestLinkResponse()
     }
 
-    @Sendable private func openLink(_ request: OpenLinkRequest) async throws -> SignInToken {
-        guard let link = CustomerAccess(token: request.secret, context.seal) else {
-            // SignIn checks a staff member's token, and uses it up.
-            let token = RequestedLink.token(request.secret, browserSecret: request.browserSecret)
-            return .with { $0.token = token.text }
+    @Sendable private func describeLink(_ request: DescribeLinkRequest) async throws -> LinkAccount
+    {
+        if let account = account(ofLink: request.secret) { return account }
+        // Another node may have made the link a moment ago.
+        try await context.catchUpDirectory()
+        guard let account = account(ofLink: request.secret) else { throw WireError.unauthenticated }
+        return account
+    }
+
+    private func account(ofLink secret: String) -> LinkAccount? {
+        let (state, now) = (context.system.machine.state, context.clock.now())
+        if let link = SealedToken.open(secret, context.tokenSeal) {
+            guard link.isValid(at: now, in: state),
+                let address = ContactURI.address(in: link.holder.rawValue)
+            else { return nil }
+            return LinkAccount.with { $0.email = address }
         }
-        let now = context.clock.now()
-        guard let browser = link.browser, browser == TokenSecret(text: request.browserSecret).hash,
-            link.expiresAt > now
-        else { throw WireError.unauthenticated }
-        // Name the link by its content, because its text may have several spellings.
+        guard let token = state.token(ofHash: TokenSecret(text: secret).hash),
+            token.isLive(at: now),
+            let owner = state.principal(token.principal)
+        else { return nil }
+        return LinkAccount.with {
+            $0.displayName = owner.title.isEmpty ? owner.name : owner.title
+            $0.email = owner.email
+        }
+    }
+
+    @Sendable private func openLink(_ request: OpenLinkRequest) async throws -> SignInToken {
+        // This node may not know yet of a sign-out, an erasure or a new key.
+        try await context.catchUpDirectory()
+        let (state, now) = (context.system.machine.state, context.clock.now())
+        guard let link = SealedToken.open(request.secret, context.tokenSeal),
+            link.kind == .signInLink
+        else {
+            // Any other link is a token already. SignIn checks it, and uses a staff link up.
+            return .with { $0.token = request.secret }
+        }
+        guard link.isValid(at: now, in: state) else { throw WireError.unauthenticated }
         let name = Hex.encode(SHA256Digest(hashing: link.encodedBytes).bytes)
         let claim = ShardRequest.claim(
             key: name,
@@ -133,11 +163,7 @@ struct AccessService: Sendable {
         )
         guard case .success = try await context.propose(claim, to: context.shard(counting: name))
         else { throw WireError.unauthenticated }
-        let session = CustomerAccess(
-            contact: link.contact,
-            expiresAt: now + DirectoryService.linkSessionLife
-        )
-        return .with { $0.token = session.token(context.seal) }
+        return .with { $0.token = link.signedIn(at: now, state).text(context.tokenSeal) }
     }
 
     // MARK: Invitations
@@ -205,6 +231,6 @@ struct AccessService: Sendable {
 extension ServiceContext {
     /// The secret of the setup link, or nil once that link has ended. Every node knows the same.
     package var setupSecret: String? {
-        system.machine.state.awaitsSetup ? seal.setupSecret.text : nil
+        system.machine.state.awaitsSetup ? tokenSeal.setupSecret.text : nil
     }
 }

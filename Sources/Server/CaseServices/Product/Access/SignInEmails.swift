@@ -98,11 +98,11 @@ extension OutgoingMail {
         case .staffLink, .customerLink:
             subject = t("Your sign-in link for \(name)")
             blocks = [
-                .plain(t("Open this link in the browser in which you asked for it.")),
+                .plain(t("Here is your link. It works in any browser.")),
                 .buttons([.init(kind == .staffLink ? t("Sign in") : t("See your cases"), link)]),
                 .note(
                     t(
-                        "This link works once, for 10 minutes. If you did not ask for it, ignore this email."
+                        "This link works once, for 2 hours. Don't forward it: it signs in as you. If you did not ask for it, ignore this email."
                     )
                 ),
             ]

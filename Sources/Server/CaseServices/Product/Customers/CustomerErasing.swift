@@ -4,7 +4,7 @@ import CaseModel
 import CaseStore
 import Primitives
 
-/// Erases a person: each case of their identities, then the profile.
+/// Erases a person: ends their sessions, then erases each case of their identities, then the profile.
 ///
 /// The profile goes last, because it alone connects the identities. An interrupted erasure
 /// therefore finds the rest when it is repeated.
@@ -30,6 +30,7 @@ extension CustomerService {
         let identity = try await context.identity(named: request.customer, "customer", by: actor)
         let known = try await context.customer(of: identity, cases: query)
         try known.requirePerson("customer")
+        try await context.endSessions(ofCustomer: known.requesters)
         query.requesters = known.requesters
         report.customer = identity.rawValue
         for record in ListService.merge(known.pages, query.sort, limit: query.limit).records {

@@ -44,6 +44,7 @@ struct DirectoryService: Sendable {
         context.change(&router, DirectoryMethods.setPresence, setPresence)
         context.change(&router, DirectoryMethods.setEmailNotifications, setEmailNotifications)
         context.change(&router, DirectoryMethods.issueToken, issueToken)
+        context.change(&router, DirectoryMethods.rotateTokenKey, rotateTokenKey)
         router.unary(DirectoryMethods.here) { [context] request, reply in
             context.answering(reply) { actor throws(WireError) in
                 guard actor.role.isStaff else { throw .forbidden(actor.role, needs: "staff") }
@@ -114,6 +115,14 @@ struct DirectoryService: Sendable {
     }
 
     // MARK: Changes
+
+    @Sendable private func rotateTokenKey(
+        _: RotateTokenKeyRequest,
+        _: Actor
+    ) throws(WireError) -> SystemChange<DirectoryReceipt> {
+        let key = ServiceContext.randomBytes(SealedBytes.keyBytes)
+        return SystemChange(command: .rotateTokenKey(key)) { DirectoryReceipt($0) }
+    }
 
     /// A page of people. Only managers see customers and contact details.
     @Sendable func principals(

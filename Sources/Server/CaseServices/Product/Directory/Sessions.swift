@@ -8,11 +8,6 @@ import RPCServer
 /// Sign-in and sign-out. A session is a separate token, so any node can verify it, and ending it
 /// does not affect other tokens.
 extension DirectoryService {
-    /// The lifetime of a session opened through a link in a mail. The link itself stays valid
-    /// afterwards. These sessions are not stored, so that outsiders cannot fill the directory by
-    /// creating many of them.
-    static let linkSessionLife = TimeSpan.seconds(12 * 3_600)
-
     /// Starts a session derived from the caller's token and the idempotency key. A retry returns
     /// the same session, even if the first attempt used up a single-use token.
     @Sendable
@@ -20,16 +15,11 @@ extension DirectoryService {
         context.answering(reply) { actor throws(WireError) in
             let header = reply.context.metadata["authorization"] ?? ""
             let now = context.clock.now()
-            if var link = CaseAccess(header: header, context.seal) {
-                link.expiresAt = min(link.expiresAt, now + Self.linkSessionLife)
-                return reply.complete(SignInResponse(link.token(context.seal), link.expiresAt))
-            }
-            if let session = CustomerAccess(sessionIn: header, context.seal) {
-                return reply.complete(
-                    SignInResponse(session.token(context.seal), session.expiresAt)
-                )
-            }
             let state = context.system.machine.version.state
+            if let session = context.sealedToken(in: header)?.signedIn(at: now, state) {
+                let secret = session.text(context.tokenSeal)
+                return reply.complete(SignInResponse(secret, session.expiresAt))
+            }
             guard let opener = BearerToken.secret(in: header),
                 let token = state.token(ofHash: opener.hash)
             else { throw .unauthenticated }
@@ -100,8 +90,15 @@ extension DirectoryService {
         context.answering(reply) { actor throws(WireError) in
             let state = context.system.machine.version.state
             let header = reply.context.metadata["authorization"] ?? ""
-            guard !actor.isByLink, CustomerAccess(sessionIn: header, context.seal) == nil else {
-                return reply.complete(.with { $0.directoryVersion = state.directoryVersion })
+            if let sealed = context.sealedToken(in: header) {
+                guard let session = sealed.session else {
+                    return reply.complete(.with { $0.directoryVersion = state.directoryVersion })
+                }
+                let customer = EndedSessions.customer(sealed.holder)
+                let command = SystemCommand.endCustomerSessions(customer, only: session)
+                return context.proposeSystem(command, by: nil, scope: nil) {
+                    reply.answer($0, DirectoryReceipt.init)
+                }
             }
             guard let token = BearerToken.hash(in: header).flatMap(state.token(ofHash:)) else {
                 throw .unauthenticated
@@ -115,6 +112,26 @@ extension DirectoryService {
             context.proposeSystem(.endSession(actor.id, token.id), by: actor, scope: nil) {
                 reply.answer($0, DirectoryReceipt.init)
             }
+        }
+    }
+}
+
+extension ServiceContext {
+    /// Ends the sessions and the unused sign-in links of a customer, who has these identities.
+    func endSessions(ofCustomer identities: [PrincipalID]) async throws {
+        try await catchUpDirectory()
+        let state = system.machine.state
+        let accounts = identities.compactMap { state.principal($0) }.filter {
+            $0.role == .requester
+        }
+        let contacts = identities.map(\.rawValue) + accounts.flatMap(\.contacts)
+        for contact in contacts.sortedOnce where ContactURI.address(in: contact) != nil {
+            let customer = EndedSessions.customer(PrincipalID(contact))
+            try await proposeSystem(.endCustomerSessions(customer, only: nil))
+        }
+        for token in accounts.flatMap({ state.tokens(of: $0.id) })
+        where token.revokedAt == nil && (token.kind == .session || token.kind == .signIn) {
+            try await proposeSystem(.revokeToken(token.id))
         }
     }
 }

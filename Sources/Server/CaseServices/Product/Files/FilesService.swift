@@ -196,11 +196,11 @@ extension ServiceContext {
             .bytes
     }
 
-    /// A key for one purpose, derived from the cluster's secret.
+    /// A key for one purpose, derived from the token key.
     func derivedKey(_ purpose: String) -> [UInt8] {
         SHA256Digest(
             authenticating: Array(purpose.utf8),
-            key: system.machine.version.state.cluster?.secret ?? []
+            key: system.machine.version.state.tokenKey
         ).bytes
     }
 

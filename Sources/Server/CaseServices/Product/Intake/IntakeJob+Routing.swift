@@ -53,7 +53,7 @@ extension IntakeJob {
             .filter { $0.caseID == id && $0.isGenuine(secret: secret) }
     }
 
-    var secret: [UInt8] { context.system.machine.state.cluster?.secret ?? [] }
+    var secret: [UInt8] { context.system.machine.state.tokenKey }
 
     func read(_ id: CaseID) async throws -> CaseRecord? {
         guard let shard = context.shard(of: id) else { return nil }

@@ -232,7 +232,7 @@ struct EmailComposer {
 
     // MARK: Message-IDs
 
-    private var secret: [UInt8] { state.cluster?.secret ?? [] }
+    private var secret: [UInt8] { state.tokenKey }
 
     /// Adds the unguessable signature to one of our Message-IDs. Returns other IDs unchanged,
     /// also those of another CaseCluster, which have their own signature.

@@ -46,7 +46,7 @@ struct EmailPreviews: Sendable {
         let isMailed = !message.mail.externalKey.isEmpty
         let site =
             settings.deskAddress.isEmpty && !isMailed ? Self.exampleSite : settings.deskAddress
-        let hasAccess = CaseAccess(to: message.record, from: .zero) != nil
+        let hasAccess = SealedToken.caseLink(to: message.record, from: .zero) != nil
         if !site.isEmpty, message.isForCustomer, hasAccess {
             composer.link = "\(site)/case#preview"
         }

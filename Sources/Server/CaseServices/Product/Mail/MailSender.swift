@@ -207,10 +207,10 @@ final class MailSender: ShardListener, MailTransport {
         }
         let desk = state.settings.deskAddress
         // Only the customer's mail includes the access link. Cc recipients get no access.
-        let access = CaseAccess(to: outbound.record, from: outbound.mail.sentAt)
+        let access = SealedToken.caseLink(to: outbound.record, from: outbound.mail.sentAt)
         let link =
             desk.isEmpty || outbound.copy > 0 || !outbound.isForCustomer
-            ? "" : access.map { "\(desk)/case#\($0.token(context.seal))" } ?? ""
+            ? "" : access.map { "\(desk)/case#\($0.text(context.tokenSeal))" } ?? ""
         guard !state.settings.mailRelay.isEmpty || !state.mailboxes.isEmpty else {
             let reason = "the setting mail-relay is empty"
             context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)

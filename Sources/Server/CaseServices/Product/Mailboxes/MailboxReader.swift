@@ -202,7 +202,7 @@ final class MailboxReader: @unchecked Sendable {
     }
 
     private func answersOurs(_ uid: UInt32, _ connection: IMAPConnection) async throws -> Bool {
-        let secret = context.system.machine.state.cluster?.secret ?? []
+        let secret = context.system.machine.state.tokenKey
         do {
             return try await fetching(uid) {
                 try await blocking {

@@ -1,4 +1,5 @@
 import CaseAPI
+import CaseDirectory
 import CaseModel
 import Primitives
 import ShardRuntime
@@ -125,7 +126,9 @@ struct SampleChat: Sendable {
     /// Acts as the visitor, once for each `key`.
     private func send(_ action: CaseAction, key: String, on record: CaseRecord) async throws {
         guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
-        let visitor = VisitorAccess(widget: "sample", visitor: Self.visitor, to: record).actor
+        let widget = WidgetRecord(name: "sample", queue: QueueID(""))
+        let visitor = SealedToken.chat(record, of: Self.visitor, in: widget)
+            .actor(in: context.system.machine.state)
         let command = context.command(visitor, target: record.id, action: action)
         _ = try await context.propose(
             .onCase(command, Self.scope("\(key) \(record.id)")),

@@ -32,7 +32,8 @@ struct FirstMessage {
         let said = [request.name, request.address, request.subject, text].joined(separator: "\0")
         let name =
             request.form
-            ? "form \(widget.name) \(request.key) \(said)" : "chat \(widget.name) \(request.key)"
+            ? "form \(widget.name) \(request.key) \(said)"
+            : "chat \(widget.name) \(widget.generation) \(request.key)"
         let digest = SHA256Digest(hashing: Array(name.utf8))
         visitor = PrincipalID("visitor:" + Hex.encode(digest.bytes.prefix(16)))
         (self.request, self.state) = (request, state)

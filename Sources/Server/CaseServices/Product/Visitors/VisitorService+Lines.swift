@@ -18,8 +18,8 @@ extension VisitorService {
     func send(_ request: SendLineRequest, _ call: RPCContext) async throws -> VisitorReceipt {
         let caller = try await context.authenticated(call, asAdmin: false)
         guard
-            var access = VisitorAccess(header: call.metadata["authorization"] ?? "", context.seal),
-            var id = access.chat?.id, let shard = context.shard(of: id)
+            var access = context.sealedToken(in: call.metadata["authorization"] ?? ""),
+            access.kind == .visitor, var id = access.caseID, let shard = context.shard(of: id)
         else { throw WireError.forbidden(caller.role, needs: "a visitor's token") }
         let request = try context.masked(request)
         let line = try context.scope(caller, VisitorsMethods.send.path, request)
@@ -47,15 +47,17 @@ extension VisitorService {
                 // follow-up can show them their line and its answer.
                 _ = try await context.passOn(command, scope)
                 id = next.id
-                access = try await self.access(to: id, for: access.visitor, in: access.widget)
-                (command.actor, command.target) = (access.actor, id)
+                access = try await self.access(to: id, for: access.holder, in: access.widget)
+                (command.actor, command.target) = (
+                    access.actor(in: context.system.machine.state), id
+                )
                 command.actor.origin = caller.origin
                 if next.beginsWithLine { version = 1 }
             }
             guard let version else { continue }
             return .with {
                 ($0.caseIDText, $0.version) = (id.description, version)
-                if id != caller.onlyCase { $0.token = access.token(context.seal) }
+                if id != caller.onlyCase { $0.token = access.text(context.tokenSeal) }
             }
         }
         throw WireError.notFound
@@ -98,12 +100,12 @@ extension VisitorService {
         _ closed: CaseID,
         with comment: CaseCommand,
         _ line: IdempotencyScope,
-        _ access: VisitorAccess,
+        _ access: SealedToken,
         in shard: GroupRoute<ShardMachine>
     ) async throws -> (id: CaseID, beginsWithLine: Bool) {
         let (state, network) = (context.system.machine.state, comment.actor.origin)
         let scope = IdempotencyScope(
-            principal: access.visitor,
+            principal: access.holder,
             method: "\(line.method) follow-up",
             key: closed.description,
             requestHash: line.digest

@@ -107,7 +107,7 @@ struct VisitorService: Sendable {
         var receipt = VisitorReceipt.with { ($0.caseIDText, $0.version) = (id.description, 1) }
         if !request.form {
             receipt.token = try await access(to: id, for: first.visitor, in: first.widget.name)
-                .token(context.seal)
+                .text(context.tokenSeal)
         }
         return receipt
     }
@@ -119,12 +119,12 @@ struct VisitorService: Sendable {
         let network = context.callerNetwork(call)
         let first = try await withDirectory { try FirstMessage(request, $0) }
         _ = try await admit(first, from: network, isPermit: true)
-        let access = VisitorAccess(
-            widget: first.widget.name,
-            visitor: first.visitor,
-            uploadingFrom: context.clock.now()
+        let access = SealedToken.uploads(
+            of: first.visitor,
+            in: first.widget,
+            from: context.clock.now()
         )
-        return .with { $0.token = access.token(context.seal) }
+        return .with { $0.token = access.text(context.tokenSeal) }
     }
 
     /// Gives a network address the call rate of one requester, which bounds the reads and the
@@ -209,10 +209,12 @@ struct VisitorService: Sendable {
         to id: CaseID,
         for visitor: PrincipalID,
         in widget: String
-    ) async throws -> VisitorAccess {
+    ) async throws -> SealedToken {
         let record = try await record(id)
-        let access = VisitorAccess(widget: widget, visitor: visitor, to: record)
-        guard CaseMachine.maySee(access.actor, record), access.expiresAt > context.clock.now()
+        let state = context.system.machine.state
+        let access = SealedToken.chat(record, of: visitor, in: try state.requiredWidget(widget))
+        guard CaseMachine.maySee(access.actor(in: state), record),
+            access.expiresAt > context.clock.now()
         else {
             throw WireError.notFound
         }

@@ -135,6 +135,13 @@ import Testing
         try await node.call(DirectoryMethods.removeWidget) { $0.name = "shop" }
         let refused = await refusal { try await node.get(second.caseIDText, token: second.token) }
         #expect(refused?.code == .unauthenticated)
+        try await node.addWidget()
+        let revived = await refusal { try await node.get(second.caseIDText, token: second.token) }
+        #expect(revived?.code == .unauthenticated)
+        let third = try await node.begin { $0.key = key }
+        #expect(third.caseIDText != first.caseIDText)
+        try await node.addWidget()  // A change of the widget ends no chat.
+        try await node.send("Hi", token: third.token)
         try await node.stop()
     }
 

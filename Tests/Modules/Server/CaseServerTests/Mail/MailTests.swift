@@ -341,11 +341,13 @@ import Testing
             let said = entries.first { $0.text == answer.text }
             #expect(said?.linkSentTo == "rolf@kund.example")
             #expect(entries.first?.linkSentTo.isEmpty == true)
-            // Signing out of a browser session does not invalidate the link.
+            // Signing out ends the browser's session, and leaves the link valid.
             let session = try await scene.node.call(DirectoryMethods.signIn, token: token)
-            for _ in 0..<2 {
-                try await scene.node.call(DirectoryMethods.signOut, token: session.secret)
+            try await scene.node.call(DirectoryMethods.signOut, token: session.secret)
+            let ended = await refusal {
+                try await scene.node.call(DirectoryMethods.me, token: session.secret)
             }
+            #expect(ended?.code == .unauthenticated)
             _ = try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
             // After staff correct the customer's address, the link sent to the old address stops
             // working.
