@@ -152,6 +152,18 @@ struct RestoreCommand: AsyncParsableCommand {
         if report.erasedAgain > 0 {
             lines.append("\(report.erasedAgain) of them were erased later, and stay erased.")
         }
+        if !report.removedStaff.isEmpty {
+            let names = report.removedStaff.joined(separator: ", ")
+            lines.append(
+                "Staff who were removed later stay removed: \(names). To undo that: casectl agent restore NAME"
+            )
+        }
+        if !report.limitedStaff.isEmpty {
+            let names = report.limitedStaff.joined(separator: ", ")
+            lines.append(
+                "Staff who later lost a role, the admin permission or their address don't get it back: \(names)."
+            )
+        }
         if !readOnly { lines += ["Missing: all changes since then."] + report.advice }
         try report.show(lines, as: output)
     }

@@ -2,6 +2,7 @@ import CaseBackup
 import CaseDirectory
 import CaseModel
 import CaseRuntime
+import CaseServices
 import CaseStore
 import Primitives
 import ReplicaStore
@@ -43,7 +44,7 @@ struct LaterChanges {
         } catch let found as Damage {
             isDirectoryLost = true
             damage.append(
-                "\(found). So later removals of customers are unknown, and all customers' tokens have ended"
+                "\(found). So later removals of staff and customers are unknown: check casectl agent list before you open the cluster. All customers' tokens and links have ended"
             )
         }
         do {
@@ -98,6 +99,49 @@ struct LaterChanges {
             customers.filter { later.principal($0) == nil }.map { .removePrincipal($0) },
             ended.map { .revokeToken($0.id) }
         )
+    }
+
+    /// Returns the commands that retire the keys, and end the chats, that were retired and ended later.
+    /// A customer also loses the addresses that were taken from their account.
+    func retirements(in restored: SystemState) -> [SystemCommand] {
+        let later = directory ?? restored
+        let key =
+            isDirectoryLost ? ServiceContext.randomBytes(restored.tokenKey.count) : later.tokenKey
+        var commands: [SystemCommand] = key == restored.tokenKey ? [] : [.rotateTokenKey(key)]
+        for old in restored.widgets {
+            let newest = later.widget(old.name)
+            var widget = old
+            widget.signingKey = newest?.signingKey ?? []
+            widget.keyMadeAt = newest?.keyMadeAt ?? .zero
+            // A removed widget comes back, but as a new one.
+            let wasRemoved = newest?.generation != old.generation
+            if wasRemoved { commands.append(.removeWidget(old.name)) }
+            if wasRemoved || widget != old { commands.append(.putWidget(widget)) }
+        }
+        for entry in restored.principals where entry.role == .requester {
+            guard let newest = later.principal(entry.id) else { continue }
+            let limited = entry.limited(by: newest)
+            if limited != entry { commands.append(.putPrincipal(limited)) }
+        }
+        return commands
+    }
+
+    /// Returns the staff and programs that were removed later, and the new entries of those that
+    /// lost a role, the admin permission or their address.
+    func staffChanges(
+        in restored: SystemState
+    ) -> (removed: [PrincipalID], limited: [DirectoryEntry]) {
+        let later = directory ?? restored
+        var (removed, limited): ([PrincipalID], [DirectoryEntry]) = ([], [])
+        for entry in restored.principals where entry.role != .requester {
+            guard let newest = later.principal(entry.id) else {
+                removed.append(entry.id)
+                continue
+            }
+            let rest = entry.limited(by: newest)
+            if rest != entry { limited.append(rest) }
+        }
+        return (removed, limited)
     }
 
     /// Returns the webhooks, paused, that were removed, paused or given another receiver later. Either

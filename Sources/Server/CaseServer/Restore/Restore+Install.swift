@@ -63,7 +63,13 @@ extension Restore {
         }
         let (removals, revocations) = outcome.later.commands(for: system.state)
         let paused = outcome.later.webhooksToPause(in: system.state)
-        let repeated = removals + revocations + paused.map { SystemCommand.putWebhook($0) }
+        let retired = outcome.later.retirements(in: system.state)
+        let repeated =
+            removals + revocations + retired + paused.map { SystemCommand.putWebhook($0) }
+        // A read-only copy shows the staff as they were. It lets none of them sign in.
+        let staff = (outcome.isReadOnly ? LaterChanges() : outcome.later).staffChanges(
+            in: system.state
+        )
         let id = ServiceContext.randomBytes(ClusterFounding.idBytes)
         let commands =
             try [
@@ -74,9 +80,10 @@ extension Restore {
                     keepsTokens: outcome.keepsTokens
                 )
             ] + repeated + (outcome.isReadOnly ? addReader(id) : [])
-        let payloads = commands.map {
-            StampedSystemCommand(at: restoration.latest, command: $0).encodedBytes
-        }
+        let stamped =
+            commands.map { StampedSystemCommand(at: restoration.latest, command: $0) }
+            + Self.staffCommands(staff, in: system.state, cluster: id, at: restoration.latest)
+        let payloads = stamped.map(\.encodedBytes)
         for case .refused(let refusal)? in try system.apply(
             Self.entries(payloads, after: system.applied, voters: members.map(\.id))
         ) { throw refusal }
@@ -113,6 +120,8 @@ extension Restore {
             },
             erasedAgain: shards.flatMap(\.erased).count,
             removedAgain: removals.count,
+            removedStaff: staff.removed.map(\.rawValue),
+            limitedStaff: staff.limited.map(\.name),
             pausedWebhooks: paused.map(\.name),
             damage: outcome.damage,
             lostAttachments: shards.flatMap(\.lacking).map(\.description),
@@ -123,6 +132,29 @@ extension Restore {
             replacedData: hadData,
             adminToken: directory.adminTokenPath
         )
+    }
+
+    /// Returns the commands that remove and limit staff once more. They are audited in an admin's
+    /// name, so that `casectl agent restore` can undo a removal.
+    ///
+    /// The node issues its new token to an account of the role admin. If none is left, one is added.
+    private static func staffCommands(
+        _ staff: (removed: [PrincipalID], limited: [DirectoryEntry]),
+        in restored: SystemState,
+        cluster: [UInt8],
+        at time: Timestamp
+    ) -> [StampedSystemCommand] {
+        let lost = Set(staff.removed + staff.limited.filter { $0.role != .admin }.map(\.id))
+        let kept = restored.principals.first { $0.role == .admin && !lost.contains($0.id) }
+        let admin = kept?.id ?? PrincipalID("admin-\(Hex.encode(cluster.prefix(4)))")
+        let addition = SystemCommand.putPrincipal(DirectoryEntry(id: admin, role: .admin))
+        let changes =
+            staff.removed.map { SystemCommand.removePrincipal($0) }
+            + staff.limited.map { SystemCommand.putPrincipal($0) }
+        let audited = changes.map {
+            StampedSystemCommand(at: time, by: admin, origin: "a restore", command: $0)
+        }
+        return kept == nil ? [StampedSystemCommand(at: time, command: addition)] + audited : audited
     }
 
     /// Returns this node's record. Its addresses are placeholders until the node starts.

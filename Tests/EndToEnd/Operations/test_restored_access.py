@@ -1,0 +1,75 @@
+"""A restore of an earlier time gives nobody the access that was taken from them later."""
+import json
+import re
+import secrets
+import urllib.error
+import urllib.request
+
+from test_backup import backup, create, start
+
+from cluster import DESK, until
+from mailsystem import text
+
+
+def call(cluster, method, token="", **fields):
+    """Returns the JSON of a call's response, or its HTTP status if it fails."""
+    headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
+    request = urllib.request.Request(f"http://{cluster.address(1, DESK)}/casecluster.v1.{method}", json.dumps(fields).encode(), headers)
+    try:
+        with urllib.request.urlopen(request, timeout=30) as response:
+            return json.load(response)
+    except urllib.error.HTTPError as error:
+        with error:
+            return error.code
+
+
+def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay):
+    def admin(words, who="admin"):
+        return cluster.ctl(who, *words.split())
+
+    def chat(widget):
+        return call(cluster, "Visitors/Begin", widget=widget, key=secrets.token_hex(16), text="Hello")["token"]
+
+    def works(token):
+        return call(cluster, "Directory/Me", token) != 401
+
+    start(cluster)
+    cluster.add("sara", "--role", "supervisor")
+    cluster.add("ida", "--role", "admin")
+    for words in ("agent add rolf --role supervisor --admin --email rolf@example.org", "agent add mia --role supervisor --admin", "agent add eva",
+                  "widget add shop", "widget add blog", "queue set default --address help@example.com",
+                  f"settings set mail-relay {relay.url}", "settings set desk-address https://desk.example"):
+        admin(words)
+    backup(cluster, "create", "backup")
+    old_key = chat("shop")
+    before_rotation = create(cluster)
+    admin("token rotate-key")
+    kept, of_removed_widget = chat("shop"), chat("blog")
+    # A removed field, which older clients still send.
+    assert call(cluster, "Access/RequestLink", email="ann@example.com", forCustomer=True, browserSecret="x" * 32) == {}
+    link = re.search(r"/my/signin#(\S+)", text(until("the link", lambda: relay.mails)[0][1]))[1]
+    session = call(cluster, "Access/OpenLink", secret=link)["token"]
+    assert works(session) and not works(old_key)
+    cut = create(cluster)
+    call(cluster, "Directory/SignOut", session)
+    for words in ("agent remove rolf", "agent set mia --role agent --no-admin", "agent set eva --role supervisor --admin", "widget remove blog",
+                  "agent add bo --role admin"):
+        admin(words)
+    # No admin of the restored time is left.
+    cluster.issue("bo")
+    for name in ("admin", "ida"):
+        admin(f"agent remove {name}", "bo")
+    last = create(cluster)
+    until("the backup catches up", lambda: (admin("backup status", "bo")[0]["restorable_until"] or "") > last)
+
+    for time in (before_rotation, cut):
+        cluster.stop(1)
+        report = cluster.offline(1, "restore", "backup", "--replace", "--at", time)
+        assert (report["removed_staff"], report["limited_staff"]) == (["admin", "ida", "rolf"], ["mia"])
+        start(cluster)
+        staff = {found["name"]: (found["role"], found["admin"]) for found in until("the new admin token", lambda: admin("agent list"))}
+        assert "rolf" not in staff and staff["mia"] == staff["eva"] == ("agent", False)
+        assert not works(old_key)
+    assert [works(token) for token in (kept, of_removed_widget, session)] == [True, False, False]
+    assert call(cluster, "Access/OpenLink", secret=link) == 401
+    admin("agent restore rolf")

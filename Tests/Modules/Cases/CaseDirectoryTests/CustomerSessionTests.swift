@@ -1,0 +1,78 @@
+import CaseModel
+import DirectorySupport
+import Primitives
+import TestTraits
+import Testing
+
+@testable import CaseDirectory
+
+/// The token key, and the record of customers' sessions that have ended.
+@Suite(.short) struct CustomerSessionTests {
+    private let ann = PrincipalID("mailto:ann@example.com")
+    private let bo = PrincipalID("mailto:bo@example.com")
+
+    private func session(_ id: Int, in state: SystemState) -> CustomerSession {
+        CustomerSession(id: UInt64(id), serial: state.sessionSerial)
+    }
+
+    @Test func manySignOutsTakeOneBoundedRowAndAllStayEnded() throws {
+        var cluster = TestCluster.founded()
+        let bos = session(1, in: cluster.state)
+        var ended: [CustomerSession] = []
+        for number in 1...3 * SystemLimits.signOutsPerCustomerMax {
+            let (tagged, next) = (
+                PrincipalID("mailto:ann+\(number)@example.com"), session(number, in: cluster.state)
+            )
+            #expect(!cluster.state.hasEnded(next, of: tagged))
+            cluster.must(.endCustomerSessions(EndedSessions.customer(tagged), only: next))
+            ended.append(next)
+        }
+        let state = try cluster.reloaded()
+        let sizes = state.endedSessionTable.sorted.map(\.signedOut.count)
+        #expect(sizes == [SystemLimits.signOutsPerCustomerMax])
+        let working = ended.filter { !state.hasEnded($0, of: ann) }
+        #expect(working.isEmpty)
+        #expect(!state.hasEnded(bos, of: bo))
+    }
+
+    @Test func aFullTableEndsOldSessionsAndLetsEverybodySignInAgain() {
+        var state = TestCluster.founded().state
+        let erased = session(1, in: state)
+        _ = state.endSessions(of: EndedSessions.customer(ann), only: nil)
+        #expect(state.hasEnded(erased, of: ann) && !state.hasEnded(erased, of: bo))
+        for number in 0..<SystemLimits.endedSessionsMax {
+            let stranger = EndedSessions.customer(PrincipalID("mailto:\(number)@example.org"))
+            _ = state.endSessions(of: stranger, only: nil)
+        }
+        #expect(state.endedSessionTable.count <= SystemLimits.endedSessionsMax)
+        #expect(state.hasEnded(erased, of: ann))
+        let new = session(2, in: state)
+        #expect(!state.hasEnded(new, of: ann))
+
+        state.meta.now = state.meta.now + SystemLimits.endedSessionLife
+        state.forgetExpiredCustomerSessions()
+        #expect(state.endedSessionTable.count == 0)
+    }
+
+    @Test func aRotationIsAuditedWithoutItsKey() throws {
+        var cluster = TestCluster.founded()
+        let key = [UInt8](repeating: 0xAB, count: 32)
+        #expect(cluster.apply(.rotateTokenKey(key), by: PrincipalID("root")).refusal == nil)
+        #expect(try cluster.reloaded().tokenKey == key)
+        let changes = cluster.rows.filter { $0.key.kind == RecordKind.change.rawValue }
+        let change = try DirectoryChangeRecord(record: try #require(changes.first).value)
+        #expect(change.subject == .tokenKey)
+        #expect(try change.content.after == SystemRecord.tokenKey(TokenKey(rotations: 1)))
+    }
+
+    @Test func aRestoredAccountLosesWhatItLostLaterAndGainsNothing() {
+        let agent = DirectoryEntry(id: PrincipalID("eva"), role: .agent, email: "eva@example.com")
+        var boss = agent
+        (boss.role, boss.hasAdminPermission) = (.supervisor, true)
+        #expect(boss.limited(by: agent) == agent)
+        #expect(agent.limited(by: boss) == agent)
+        var moved = boss
+        moved.email = "stranger@example.org"
+        #expect(boss.limited(by: moved).email.isEmpty)
+    }
+}
