@@ -16,8 +16,6 @@ package struct ChannelRoutes: Sendable {
     /// The client for open chats' streams, which a flood of requests must not hold up.
     let streams: CaseClient
     let calls: CallRelay
-    /// True if the port speaks TLS.
-    let isSecure: Bool
     let now: @Sendable () -> Date
     let logger: Logger
 
@@ -25,13 +23,11 @@ package struct ChannelRoutes: Sendable {
     /// the node's clock.
     package init(
         makeClient: () -> CaseClient,
-        isSecure: Bool,
         now: @escaping @Sendable () -> Date,
         logger: Logger
     ) {
         (client, streams) = (makeClient(), makeClient())
         calls = CallRelay(client: makeClient(), logger: logger)
-        self.isSecure = isSecure
         self.now = now
         self.logger = logger
     }

@@ -16,7 +16,7 @@ package final class DeskServer: Service {
     package struct Configuration: Sendable {
         package var host: String
         package var port: Int
-        /// Certificate and key as PEM files; nil for plain HTTP, on loopback.
+        /// Certificate and key as PEM files; nil for plain HTTP.
         package var tls: (certificate: String, key: String)?
         /// The table that tracks and limits browser connections.
         package var connections: ConnectionTable
@@ -90,7 +90,6 @@ package final class DeskServer: Service {
         let host = name.contains(":") ? "[\(name)]" : name
         channels = ChannelRoutes(
             makeClient: configuration.makeClient,
-            isSecure: tls != nil,
             now: configuration.now,
             logger: logger
         )
@@ -99,7 +98,6 @@ package final class DeskServer: Service {
             live: LiveUpdates(client: client),
             callLog: channels.callLog,
             host: host,
-            isSecure: tls != nil,
             now: configuration.now,
             logger: logger
         )

@@ -20,14 +20,13 @@ package struct HTTPAPI: Sendable {
 
     package init(_ calls: LocalCalls) { self.calls = calls }
 
-    /// `isSecure` says whether the port speaks TLS.
-    package func add(to router: Router<BasicRequestContext>, isSecure: Bool) {
+    package func add(to router: Router<BasicRequestContext>) {
         Documentation.add(to: router)
         for path in ["\(Self.prefix)*/**", "/grpc.health.v1.Health/Check"] {
             for verb in [HTTPRequest.Method.post, .get, .put, .patch, .delete, .options] {
                 router.on(RouterPath(path), method: verb) { request, _ in
                     do {
-                        return try await respond(to: request, isSecure: isSecure)
+                        return try await respond(to: request)
                     } catch {
                         return ConnectError(error).response
                     }
@@ -36,7 +35,7 @@ package struct HTTPAPI: Sendable {
         }
     }
 
-    private func respond(to request: Request, isSecure: Bool) async throws -> Response {
+    private func respond(to request: Request) async throws -> Response {
         let path = request.uri.path
         guard let method = APISchema.shared.methods[path], let connection = HTTP1Connection.current
         else {
@@ -59,7 +58,10 @@ package struct HTTPAPI: Sendable {
         let (answer, pool) = try await calls.withCall(
             to: path,
             metadata: token.map { ["authorization": $0] } ?? [:],
-            from: RPCPeer(host: connection.senderAddress, isEncrypted: isSecure),
+            from: RPCPeer(
+                host: connection.senderAddress,
+                isEncrypted: HTTP1Connection.scheme == .https
+            ),
             deadline: try Self.deadline(request.headers),
             on: connection.eventLoop
         ) { call in

@@ -40,6 +40,10 @@ package struct HTTP1Connection: Sendable {
         }
     }
 
+    package enum Scheme: String, Sendable {
+        case http, https
+    }
+
     /// The sender of a request.
     package struct Sender: Sendable {
         let caller: ConnectionTable.Caller
@@ -80,6 +84,32 @@ package struct HTTP1Connection: Sendable {
         )
     }
 
+    /// The browser's scheme, if a trusted proxy names it in `X-Forwarded-Proto`.
+    package var forwardedScheme: Scheme? {
+        guard let said = HTTPField.Name("X-Forwarded-Proto").flatMap({ headers[$0] }),
+            let peer = peer?.ipAddress
+        else { return nil }
+        // With the PROXY protocol, the peer passes on the headers that its source has written.
+        let hops = [peer] + (connections.proxySource(channel).map { [$0] } ?? [])
+        let proxies = trustedProxies()
+        for hop in hops {
+            guard let address = HostAddress(hop) ?? HostAddress(withPort: hop),
+                proxies.contains(where: { $0.contains(address) })
+            else { return nil }
+        }
+        // In a chain of proxies, the first is the one that the browser reached.
+        return Scheme(rawValue: said.prefix { $0 != "," && $0 != " " }.lowercased())
+    }
+
+    /// The host and port that the browser asked for, if it came through a trusted proxy.
+    package var forwardedHost: String? { forwardedScheme == nil ? nil : head.authority }
+
+    /// The scheme by which the browser reached the current request's port, or the trusted proxy
+    /// before it.
+    package static var scheme: Scheme {
+        current.map { $0.forwardedScheme ?? $0.portScheme } ?? .http
+    }
+
     private var network: String { senderAddress?.quotaName ?? "" }
     private var sender: Sender {
         identified.value.withLock { $0 } ?? Sender(.anonymous, name: network)
@@ -92,7 +122,9 @@ package struct HTTP1Connection: Sendable {
     private let memory: Budgets
     private let identified = SenderBox()
     private let turns: AnonymousThrottle
-    private let headers: HTTPFields
+    private let head: HTTPRequest
+    private var headers: HTTPFields { head.headerFields }
+    private let portScheme: Scheme
     private let trustedProxies: @Sendable () -> [AddressRange]
 
     init(
@@ -101,13 +133,15 @@ package struct HTTP1Connection: Sendable {
         _ memory: Budgets,
         _ turns: AnonymousThrottle,
         peer: SocketAddress?,
-        headers: HTTPFields,
+        head: HTTPRequest,
+        portScheme: Scheme,
         trustedProxies: @escaping @Sendable () -> [AddressRange]
     ) {
         self.channel = channel
         self.turns = turns
         self.peer = peer
-        self.headers = headers
+        self.head = head
+        self.portScheme = portScheme
         self.trustedProxies = trustedProxies
         self.connections = connections
         self.memory = memory

@@ -23,6 +23,8 @@ package final class HTTP1Server: Sendable {
     /// How long a connection may stay unwritable, because the browser is not reading, before it is
     /// closed.
     static let stallTime = TimeAmount.seconds(60)
+    /// How long a browser that came by a proxy's HTTPS refuses plain HTTP (HSTS): a year.
+    private static let httpsOnlySeconds = 365 * 86_400
 
     /// A server's address, certificates and connection limits.
     package struct Configuration: Sendable {
@@ -34,7 +36,7 @@ package final class HTTP1Server: Sendable {
         /// The table that tracks and limits connections.
         package var connections: ConnectionTable
         package var group: any EventLoopGroup
-        /// Returns the proxies that are believed about a request's sender.
+        /// Returns the proxies that are believed about a request's sender and scheme.
         package var trustedProxies: @Sendable () -> [AddressRange]
         /// The beginning of the paths whose handlers compute little. A connection that begins with a
         /// POST to one is served on its event loop, which saves several thread switches a request.
@@ -140,11 +142,13 @@ package final class HTTP1Server: Sendable {
                 memory,
                 turns,
                 peer: peer,
-                headers: request.headers,
+                head: request.head,
+                portScheme: configuration.tls == nil ? .http : .https,
                 trustedProxies: configuration.trustedProxies
             )
+            var response: Response
             do {
-                return try await HTTP1Connection.$current.withValue(connection) {
+                response = try await HTTP1Connection.$current.withValue(connection) {
                     let context = BasicRequestContext(source: source)
                     guard let light = configuration.lightPaths,
                         request.head.path?.utf8.starts(with: light.utf8) != true
@@ -155,8 +159,13 @@ package final class HTTP1Server: Sendable {
                     }
                 }
             } catch {
-                return Response(status: .internalServerError)
+                response = Response(status: .internalServerError)
             }
+            // The node's own TLS sends none: the header would bind the host's other ports too.
+            if connection.forwardedScheme == .https {
+                response.headers[.strictTransportSecurity] = "max-age=\(httpsOnlySeconds)"
+            }
+            return response
         }
     }
 

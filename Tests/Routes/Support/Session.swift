@@ -12,6 +12,8 @@ final class Session {
     var cookies: [String: String] = [:]
     /// The seconds for which each cookie was last set.
     var cookieLifetimes: [String: Int] = [:]
+    /// The headers that a proxy adds to every request.
+    var proxyHeaders: [String: String] = [:]
 
     /// The path and the query of the page, after redirects.
     private(set) var address = ""
@@ -88,7 +90,7 @@ final class Session {
             "Cookie": cookies.map { "\($0)=\($1)" }.joined(separator: "; "),
             "Content-Type": method == .post ? "application/x-www-form-urlencoded" : "",
         ]
-        let sent = usual.merging(more) { $1 }.filter { !$1.isEmpty }
+        let sent = usual.merging(proxyHeaders) { $1 }.merging(more) { $1 }.filter { !$1.isEmpty }
         let response = try await node.request(method, address, headers: sent, body: body)
         (status, headers, self.body) = (response.status, response.headers, response.body)
         for cookie in headers[values: .setCookie] {

@@ -89,7 +89,7 @@ extension ClusterSettings {
             "trusted-proxies",
             "addresses or networks, as 10.0.0.0/8, with spaces between them, or nothing",
             "",
-            "The load balancers that name a visitor's address, in X-Forwarded-For or with the PROXY protocol.",
+            "The proxies and load balancers that are believed about a visitor's address and use of HTTPS.",
             { $0.trustedProxies.joined(separator: " ") },
             { assign(words($1) { AddressRange($0) != nil }, to: &$0.trustedProxies) }
         ),

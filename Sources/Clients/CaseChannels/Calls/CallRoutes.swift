@@ -143,7 +143,8 @@ extension ChannelRoutes {
         let host = forwarded("X-Forwarded-Host") ?? request.head.authority ?? ""
         // A proxy that ends TLS may not say so, and the token must not cross the internet in clear.
         let isLocal = ["127.", "localhost", "[::1]"].contains { host.hasPrefix($0) }
-        let scheme = forwarded("X-Forwarded-Proto") ?? (isLocal && !isSecure ? "http" : "https")
+        let scheme =
+            forwarded("X-Forwarded-Proto") ?? "\(isLocal ? HTTP1Connection.scheme : .https)"
         return "\(scheme)://\(host)"
     }
 

@@ -23,13 +23,20 @@ struct DeskRoutes: Sendable {
     let callLog: CallLog
     /// The name or address under which browsers reach this node.
     let host: String
-    let isSecure: Bool
     let now: @Sendable () -> Date
     let logger: Logger
 
+    /// True if the browser of the current request uses HTTPS.
+    var isSecure: Bool { HTTP1Connection.scheme == .https }
+
+    /// Returns the `scheme://host:port` under which the browser reached the desk.
+    func origin(of request: Request) -> String {
+        "\(HTTP1Connection.scheme)://\(request.head.authority ?? host)"
+    }
+
     func router(beside channels: ChannelRoutes, _ api: HTTPAPI) -> DeskRouter {
         let router = Router()
-        api.add(to: router, isSecure: isSecure)
+        api.add(to: router)
         // A middleware applies only to later routes. Other sites may frame and post to these.
         channels.add(to: router)
         router.add(middleware: PagePolicy(logger: logger))

@@ -6,7 +6,7 @@ import WebPages
 struct InvitationNotice {
     let invitation: InviteResponse
     let person: Principal
-    /// This node's own `scheme://host:port`, for the time before the public address is set.
+    /// The `scheme://host:port` of this node or its proxy, for the time before the public address is set.
     let deskOrigin: String
 
     func html(_ t: Language) -> HTML {

@@ -35,7 +35,7 @@ extension DeskRoutes {
         page(router, "suggestions/:case/articles/:article") { session, request, context in
             let caseID = try CaseID(checking: context.parameters.require("case"))
             let name = try context.parameters.require("article")
-            let origin = "\(isSecure ? "https" : "http")://\(request.head.authority ?? host)"
+            let origin = self.origin(of: request)
             return try await panel(session) { panel, options in
                 async let settings = client.cluster.settings(options: options)
                 let article = try await client.knowledge.get(name, options: options)

@@ -107,9 +107,11 @@ extension DeskRoutes {
     }
 
     private func notice(of invitation: InviteResponse, _ person: Principal, _ t: Language) -> HTML {
-        // The request's Host header could be forged to make the link lead to another site.
-        let port = HTTP1Connection.current?.localPort ?? 0
-        let origin = "\(isSecure ? "https" : "http")://\(host):\(port)"
+        // Only a trusted proxy's Host header is believed. A forged one would make the link lead to
+        // another site.
+        let connection = HTTP1Connection.current
+        let authority = connection?.forwardedHost ?? "\(host):\(connection?.localPort ?? 0)"
+        let origin = "\(HTTP1Connection.scheme)://\(authority)"
         return InvitationNotice(invitation: invitation, person: person, deskOrigin: origin).html(t)
     }
 

@@ -92,7 +92,7 @@ extension DeskRoutes {
         var data = SettingsData(session: session, section: section)
         data.query = try FormValues(decoding: Array((request.uri.query ?? "").utf8))
         if let back = form.given("back") { data.query["back"] = back }
-        data.origin = "\(isSecure ? "https" : "http")://\(request.head.authority ?? host)"
+        data.origin = origin(of: request)
         data.browserAddress = HTTP1Connection.current?.senderAddress?.description ?? ""
         let calls = SettingsCalls(client: client, session: session)
         return try await step(calls, calls.load(data), form)
