@@ -91,7 +91,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
                 casenode listens on \(node.address), \(transport)
                 \(readerToken == nil ? "admin" : "reader") token: \(token)
                 \(operations(node))
-                desk: \(console.map { address(of: $0, node) } ?? "off")
+                desk: \(console.map { address(of: $0, node, configuration) } ?? "off")
 
                 """
             // Services stop in reverse order. The web UI must stop first because it depends on the
@@ -119,16 +119,16 @@ struct CaseNodeCommand: AsyncParsableCommand {
         _ logger: Logger
     ) async -> DeskServer? {
         guard let port = configuration.consolePort else { return nil }
-        let host = configuration.consoleListenHost
-        let isOpen = !(["::1", "localhost"].contains(host) || host.hasPrefix("127."))
+        let hasTLS = configuration.consoleHasTLS
         do {
             let console = try await DeskServer(
                 DeskServer.Configuration(
-                    host: host,
+                    host: configuration.consoleListenHost,
                     port: port,
-                    tls: isOpen ? node.certificate.map { ($0.path, $0.key) } : nil,
+                    tls: hasTLS ? node.certificate.map { ($0.path, $0.key) } : nil,
                     connections: node.deskConnections,
-                    nodeHost: try CaseEndpoint(node.clientAddress).host,
+                    // Other machines reach a desk without TLS only through its proxy.
+                    nodeHost: try hasTLS ? CaseEndpoint(node.clientAddress).host : "localhost",
                     makeClient: { CaseClient(local: node.localCalls.channel()) },
                     api: HTTPAPI(node.localCalls),
                     now: { Date(timeIntervalSince1970: Double(node.time.rawValue) / 1_000) },
@@ -149,8 +149,13 @@ struct CaseNodeCommand: AsyncParsableCommand {
 
     /// Returns the desk's URL, which is the setup link until the first account exists. No token is
     /// ever printed, because the output may be a log.
-    private static func address(of desk: DeskServer, _ node: Node) -> String {
-        desk.address + (node.setupSecret.map { "/setup#\($0)" } ?? "")
+    private static func address(
+        of desk: DeskServer,
+        _ node: Node,
+        _ configuration: NodeConfiguration
+    ) -> String {
+        let address = configuration.settings["desk-address"] ?? desk.address
+        return address + (node.setupSecret.map { "/setup#\($0)" } ?? "")
     }
 
     private static func operations(_ node: Node) -> String {

@@ -16,6 +16,9 @@ struct NodeFlags: ParsableArguments {
     @Option(help: NodeFlags.help("operations-listen-port")) var operationsListenPort: String?
     @Option(help: NodeFlags.help("console-listen-host")) var consoleListenHost: String?
     @Option(help: NodeFlags.help("console-listen-port")) var consoleListenPort: String?
+    @Flag(help: NodeFlags.help("console-plaintext")) var consolePlaintext = false
+    @Option(help: NodeFlags.help("desk-address")) var deskAddress: String?
+    @Option(help: NodeFlags.help("trusted-proxies")) var trustedProxies: String?
     @Flag(help: NodeFlags.help("plaintext")) var plaintext = false
     @Option(help: NodeFlags.help("certificate")) var certificate: String?
     @Option(help: NodeFlags.help("key")) var key: String?
@@ -49,6 +52,7 @@ struct NodeFlags: ParsableArguments {
         }
         values["config"] = nil
         values["plaintext"] = plaintext ? "true" : nil
+        values["console-plaintext"] = consolePlaintext ? "true" : nil
         values["bootstrap"] = bootstrap ? "true" : nil
         return values
     }

@@ -262,6 +262,7 @@ package final class Node: Service, Sendable {
         address = "\(configuration.listenHost):\(server.port)"
         registration = Task { [context] in
             await Registration.run(parts, context, publicKey: admission?.publicKey)
+            await Registration.applySettings(parts, context.system)
         }
         if let network { admission?.serve(context, network.links) }
         let served = context

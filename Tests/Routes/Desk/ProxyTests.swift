@@ -1,3 +1,4 @@
+import CaseClient
 import CaseServer
 import HTTPTypes
 import TestTraits
@@ -14,10 +15,9 @@ import Testing
     {
         try await withNode { node in
             try await node.set("trusted-proxies", to: isTrusted ? "127.0.0.1" : "10.0.0.1")
-            let sam = try await node.add("sam", .admin)
             let browser = Session(node)
             browser.proxyHeaders = Self.proxied
-            try await browser.post("/signin", ["token": sam.token], follows: false)
+            try await browser.post("/signin", ["token": node.adminToken], follows: false)
             let cookie = browser.header("Set-Cookie")
             #expect(cookie.hasPrefix("__Host-session=") == isTrusted, "\(cookie)")
             #expect(cookie.contains("; Secure") == isTrusted, "\(cookie)")
@@ -31,6 +31,25 @@ import Testing
             let link = try browser.find("#invitation-link").value
             let origin = isTrusted ? "https://help.example.com/" : "http://127.0.0.1:"
             #expect(link.hasPrefix(origin), "\(link)")
+        }
+    }
+
+    @Test func aNodesOptionsSetTheAddressAndTheProxies() async throws {
+        func configure(_ options: inout NodeConfiguration) {
+            options.settings = [
+                "desk-address": "https://help.example.com", "trusted-proxies": "127.0.0.0/8",
+            ]
+            (options.consoleListenHost, options.consolePlaintext) = ("0.0.0.0", true)
+        }
+        try await withNode(configure: configure) { node in
+            #expect(node.address.hasPrefix("http://localhost:"))
+            try await until("the settings are changed") { !node.node.trustedProxies.isEmpty }
+            let response = try await node.request(.get, "/signin", headers: Self.proxied)
+            #expect(response["Strict-Transport-Security"] != nil)
+            let settings = try await node.admin.cluster.settings()
+            #expect(
+                settings.first { $0.name == "desk-address" }?.value == "https://help.example.com"
+            )
         }
     }
 }

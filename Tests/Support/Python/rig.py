@@ -1,4 +1,4 @@
-"""Three nodes with an operator's certificates for their clients."""
+"""Three nodes with an operator's certificates for their desks, and an operator's authority."""
 import os
 import re
 import sys

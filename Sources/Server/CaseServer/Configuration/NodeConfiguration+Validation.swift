@@ -20,7 +20,7 @@ extension NodeConfiguration {
                 "a certificate and its key must be given together"
             )
         }
-        if consolePort != nil, plaintext, !Self.isLoopback(consoleListenHost) {
+        if consolePort != nil, plaintext, consoleHasTLS {
             throw invalid(
                 "console-listen-host",
                 "\(consoleListenHost) needs TLS, but --plaintext disables it"
@@ -49,6 +49,8 @@ extension NodeConfiguration {
     var logRetention: LogRetention {
         LogRetention(segmentBytes: logSegmentBytes, retainedBytes: retainedLogBytes)
     }
+
+    package var consoleHasTLS: Bool { !consolePlaintext && !Self.isLoopback(consoleListenHost) }
 
     var furtherHosts: [String] {
         certificateHosts.split { $0 == "," || $0.isWhitespace }.map(String.init)

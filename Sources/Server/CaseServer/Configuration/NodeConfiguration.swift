@@ -17,8 +17,12 @@ package struct NodeConfiguration: Equatable, Sendable {
     /// The port that probes and metrics are served on.
     package var operationsListenPort = SidePort.derived
     /// The host to listen on for the desk (the agents' web UI). A loopback address uses plain HTTP.
-    /// Any other address uses TLS with the node's certificate.
+    /// Any other address uses TLS, unless `consolePlaintext` is set.
     package var consoleListenHost = "127.0.0.1"
+    /// Serves the desk over plain HTTP on any address, for a proxy on a private network.
+    package var consolePlaintext = false
+    /// Values for cluster settings by their names, which the node sets at each start.
+    package var settings: [String: String] = [:]
     /// The port of the agents' web UI.
     package var consoleListenPort = SidePort.derived
     /// Disables TLS. Allowed only if `listenHost` is a loopback address.
@@ -181,6 +185,17 @@ extension NodeOption {
                 "the port of the desk for browsers",
                 offset: SidePort.consoleOffset
             ),
+            flag(
+                "console-plaintext",
+                \.consolePlaintext,
+                "no TLS for the desk, because only a proxy on a private network reaches it"
+            ),
+            setting("desk-address", "URL", "the desk's public address, for links"),
+            setting(
+                "trusted-proxies",
+                "addresses",
+                "the proxies that are believed about a visitor's address and use of HTTPS"
+            ),
             flag("plaintext", \.plaintext, "no TLS; only on a loopback address"),
             text(
                 "certificate",
@@ -338,6 +353,26 @@ extension NodeOption {
                 return "must be a number from 0 to 65535, off or derived"
             }
             $0[keyPath: path] = port
+            return nil
+        }
+    }
+
+    /// An option that gives its value to the cluster setting of the same name.
+    static func setting(_ name: String, _ unit: String, _ help: String) -> NodeOption {
+        NodeOption(
+            name: name,
+            unit: unit,
+            help: "\(help); changes the cluster's setting of this name at each start",
+            render: { $0.settings[name] ?? "" }
+        ) { configuration, value in
+            var settings = ClusterSettings()
+            do {
+                try settings.set(name, to: value)
+            } catch {
+                return
+                    "takes \(ClusterSettings.descriptions.first { $0.name == name }?.form ?? unit)"
+            }
+            configuration.settings[name] = value.isEmpty ? nil : settings.value(of: name)
             return nil
         }
     }

@@ -15,9 +15,6 @@ import ShardRuntime
 /// start-up. The file keeps a temporary name until the token is registered, so the node retries
 /// after an interrupted start.
 package enum AdminTokenRecovery {
-    /// The delay between attempts to propose the token.
-    private static let pauseMilliseconds: Int64 = 500
-
     /// Writes a new admin token to a temporary file in a node's data directory.
     /// - Returns: the token's final path. The node moves the file there at its next start.
     /// - Throws: if `path` is not a node's data directory, or is in use.
@@ -46,7 +43,17 @@ package enum AdminTokenRecovery {
         do {
             let text = try String(contentsOfFile: directory.newAdminTokenPath, encoding: .utf8)
             let secret = TokenSecret(text: text.trimmingCharacters(in: .whitespacesAndNewlines))
-            let admin = try await issue(secret, to: system, by: directory.nodeID)
+            let origin = "the disk of node \(directory.nodeID)"
+            let admin = try await Registration.proposeAsAdmin(to: system, origin: origin) { admin in
+                .issueToken(
+                    NewToken(
+                        id: secret.derivedID,
+                        secretHash: secret.hash,
+                        principal: admin,
+                        kind: .node
+                    )
+                )
+            }
             guard rename(directory.newAdminTokenPath, directory.adminTokenPath) == 0 else {
                 let reason = String(cString: strerror(errno))
                 throw DataDirectoryError.io(path: directory.adminTokenPath, reason: reason)
@@ -62,46 +69,6 @@ package enum AdminTokenRecovery {
                 "failed to register the new admin token",
                 metadata: ["file": "\(directory.newAdminTokenPath)", "reason": "\(error)"]
             )
-        }
-    }
-
-    /// Registers the token for an existing admin. The directory's audit log attributes the change
-    /// to that admin, with the origin "the disk of node N".
-    /// - Returns: the admin who owns the token.
-    private static func issue(
-        _ secret: TokenSecret,
-        to system: GroupRoute<SystemMachine>,
-        by node: NodeID
-    ) async throws -> PrincipalID {
-        while true {
-            // An admin always exists, because the last one cannot be removed.
-            let admins = system.machine.state.principals.filter { $0.role == .admin }.map(\.id)
-            if let admin = admins.first(where: { $0 == ClusterBootstrap.admin }) ?? admins.first {
-                let token = NewToken(
-                    id: secret.derivedID,
-                    secretHash: secret.hash,
-                    principal: admin,
-                    kind: .node
-                )
-                let command = StampedSystemCommand(
-                    at: .zero,
-                    by: admin,
-                    origin: "the disk of node \(node)",
-                    command: .issueToken(token)
-                )
-                let outcome = await withCheckedContinuation {
-                    (waiter: CheckedContinuation<Result<SystemResult, ReplicaFailure>, Never>) in
-                    system.propose(command) { waiter.resume(returning: $0) }
-                }
-                switch outcome {
-                case .success(.accepted): return admin
-                case .success(.refused(let refusal)): throw refusal
-                // Retrying is safe, because the token and its ID stay the same.
-                case .failure: break
-                }
-            }
-            // Poll, because there is no notification when the system group can accept the proposal.
-            try await Task.sleep(for: .milliseconds(pauseMilliseconds))
         }
     }
 }
