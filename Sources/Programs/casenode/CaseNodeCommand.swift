@@ -120,6 +120,9 @@ struct CaseNodeCommand: AsyncParsableCommand {
     ) async -> DeskServer? {
         guard let port = configuration.consolePort else { return nil }
         let hasTLS = configuration.consoleHasTLS
+        if !hasTLS, !configuration.certificatePath.isEmpty {
+            logger.warning("the desk uses plain HTTP, not --certificate: see --console-listen-host")
+        }
         do {
             let console = try await DeskServer(
                 DeskServer.Configuration(

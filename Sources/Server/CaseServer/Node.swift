@@ -44,7 +44,7 @@ package final class Node: Service, Sendable {
     }
     /// The address advertised to clients.
     package let clientAddress: String
-    /// The paths of the node's certificate and key (PEM), or nil without TLS.
+    /// The paths of the desk's certificate and key (PEM), or nil without TLS.
     package let certificate: (path: String, key: String)?
     /// The path of the file with the initial admin token.
     package let adminTokenPath: String
@@ -181,7 +181,7 @@ package final class Node: Service, Sendable {
         let (configuration, group, log) = (parts.configuration, parts.group, parts.log)
         adminTokenPath = parts.adminTokenPath
         clientAddress = parts.clientAddress
-        certificate = NodeTLS.files(configuration, parts.directory)
+        certificate = NodeTLS.deskFiles(configuration, parts.directory)
         let startedAt = SystemClock.monotonicMilliseconds()
         let network = try PeerNetwork.make(parts)
         self.network = network
@@ -256,6 +256,7 @@ package final class Node: Service, Sendable {
         listening.connections = parts.listenerLimits.calls
         listening.http2.memory = MemoryBudget(bytesMax: Self.connectionBytesMax)
         parts.certificates.add(listening.tls)
+        parts.certificates.add(try NodeTLS.configured(configuration))
         listening.observer = parts.calls
         localCalls = LocalCalls(router: router, observer: parts.calls)
         server = try await RPCServer.start(listening, router: router, group: group)

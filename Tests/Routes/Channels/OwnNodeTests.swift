@@ -12,7 +12,7 @@ import Testing
 
 /// The way from the desk and the channels to their node.
 @Suite(.short) struct OwnNodeTests {
-    @Test func pagesAndStreamsWorkWithACertificateForAPublicNameAlone() async throws {
+    @Test func pagesStreamsAndClientsWorkWithACertificateForAPublicNameAlone() async throws {
         let files = try TemporaryDirectory()
         defer { withExtendedLifetime(files) {} }
         let name = "help.example.com"
@@ -27,7 +27,17 @@ import Testing
             configure: {
                 ($0.plaintext, $0.certificatePath, $0.keyPath) = (false, certificate, key)
             },
-            checkPagesAndStreams
+            { node in
+                try await checkPagesAndStreams(node)
+                let data = String(node.node.adminTokenPath.dropLast("admin.token".count))
+                let client = try CaseClient(
+                    node.node.clientAddress,
+                    token: try await node.add("eva", .supervisor).token,
+                    security: .tls(roots: data + "tls/ca.pem")
+                )
+                check(try await client.directory.me().name, is: "eva")
+                await client.shutdown()
+            }
         )
     }
 

@@ -1,6 +1,7 @@
 """Three nodes with an operator's certificates for their desks, and an operator's authority."""
 import os
 import re
+import shutil
 import sys
 import urllib.error
 import urllib.request
@@ -33,7 +34,7 @@ class Rig(Cluster):
     options = ()
 
     def protection(self, node):
-        return ["--certificate", f"tls/node-{node}.pem", "--key", f"tls/node-{node}.key"]
+        return ["--certificate", f"tls/node-{node}.pem", "--key", f"tls/node-{node}.key", "--certificate-hosts", "help.example.com"]
 
     def localised(self, text):
         """Replaces the addresses of the pages, such as case2:7400, with those of these nodes."""
@@ -54,6 +55,10 @@ class Rig(Cluster):
     def found(self):
         for name in ("ca", *(f"node-{node}" for node in NODES)):
             self.certify(name)
+        for node in NODES:
+            (folder := self.work / f"data-{node}/tls").mkdir(parents=True, exist_ok=True)
+            for name in ("ca.pem", "ca.key"):
+                shutil.copy(self.work / "tls" / name, folder)
         self.restart(*NODES)
         self.await_ready()
         self.add("sara", "--role", "supervisor")

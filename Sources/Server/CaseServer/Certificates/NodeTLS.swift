@@ -5,8 +5,9 @@ import HTTP2Transport
 import Primitives
 import ShardRuntime
 
-/// Provides the node's certificate. Unless one is configured, the node generates a certificate and
-/// a certificate authority (CA) on its first start.
+/// Provides the node's certificates. The node generates its own, and a certificate authority (CA),
+/// on its first start. An operator's certificate is for the desk alone: it has only the public name,
+/// and `casectl` calls a node by any of its names.
 enum NodeTLS {
     /// A certificate's validity in days: two years, as was once usual for public certificate
     /// authorities.
@@ -14,9 +15,9 @@ enum NodeTLS {
     /// The authority's validity in days.
     static let authorityDays = 3_650
 
-    /// Returns the paths of the configured certificate and key, or by default the paths in the data
-    /// directory. Nil without TLS.
-    static func files(
+    /// Returns the paths of the desk's certificate and key: the configured ones, or the node's own.
+    /// Nil without TLS.
+    static func deskFiles(
         _ configuration: NodeConfiguration,
         _ directory: DataDirectory
     ) -> (path: String, key: String)? {
@@ -27,23 +28,27 @@ enum NodeTLS {
         return (directory.tlsPath + "/node.pem", directory.tlsPath + "/node.key")
     }
 
-    /// Loads the configured certificate. If none is configured, uses the one in the data directory,
-    /// and generates that if it is missing.
+    /// Loads the node's own certificate for the clients' port, and generates it if it is missing.
     static func context(_ parts: NodeAssembly) throws -> TLSContext? {
-        let (configuration, directory) = (parts.configuration, parts.directory)
-        guard let (certificate, key) = files(configuration, directory) else { return nil }
-        if configuration.certificatePath.isEmpty {
-            try makeIfMissing(directory.tlsPath, hosts: parts.hosts)
-        }
+        let (configuration, folder) = (parts.configuration, parts.directory.tlsPath)
+        guard !configuration.plaintext else { return nil }
+        try makeIfMissing(folder, hosts: parts.hosts)
         let roots = configuration.clientRootsPath
         return try TLSContext(
             .server(
-                certificate: .file(certificate),
-                key: .file(key),
+                certificate: .file(folder + "/node.pem"),
+                key: .file(folder + "/node.key"),
                 clientRoots: roots.isEmpty ? nil : .file(roots),
                 clients: roots.isEmpty ? .none : .required
             )
         )
+    }
+
+    /// Loads the configured certificate, so that unusable files stop the start. Nil without one.
+    static func configured(_ configuration: NodeConfiguration) throws -> TLSContext? {
+        let (certificate, key) = (configuration.certificatePath, configuration.keyPath)
+        if certificate.isEmpty { return nil }
+        return try TLSContext(.server(certificate: .file(certificate), key: .file(key)))
     }
 
     /// Generates the CA and the certificate if they are missing. Reissues the certificate if the

@@ -27,8 +27,7 @@ package struct NodeConfiguration: Equatable, Sendable {
     package var consoleListenPort = SidePort.derived
     /// Disables TLS. Allowed only if `listenHost` is a loopback address.
     package var plaintext = false
-    /// The PEM certificate file. If empty, the node generates a certificate authority and a
-    /// certificate in its data directory.
+    /// The desk's PEM certificate file. If empty, the desk uses the one that the node generates.
     package var certificatePath = ""
     /// The file with the certificate's private key.
     package var keyPath = ""
@@ -201,7 +200,7 @@ extension NodeOption {
                 "certificate",
                 "PEM file",
                 \.certificatePath,
-                "the node's certificate; empty: the node makes its own in <data>/tls"
+                "the desk's certificate, for browsers and the HTTP API; empty: the node's own in <data>/tls, which casectl always gets"
             ),
             text("key", "PEM file", \.keyPath, "the certificate's key"),
             text(
