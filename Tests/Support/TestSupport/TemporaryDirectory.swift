@@ -21,7 +21,8 @@ package final class TemporaryDirectory: Sendable {
 
     /// Writes a new secret for `--cluster-secret-file`, and returns its path.
     package func writeClusterSecret() throws -> String {
-        try write("\(UUID())\(UUID())", to: "cluster.secret")
+        let bytes = (0..<32).map { _ in UInt8.random(in: 0...255) }
+        return try write(Data(bytes).base64EncodedString(), to: "cluster.secret")
     }
 
     deinit {

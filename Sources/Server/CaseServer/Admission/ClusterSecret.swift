@@ -13,9 +13,9 @@ import RPC
 /// learning it later decrypts no recorded admission.
 struct ClusterSecret: Sendable {
     private static let bytesMin = 32
-    private static let distinctBytesMin = 8
+    private static let distinctDigitsMin = 8
     private static let tooWeak = BackupError(
-        "needs \(bytesMin) random bytes, as from: openssl rand -hex 32"
+        "needs \(bytesMin) random bytes in hexadecimal or base64, as from: openssl rand -hex 32"
     )
     private static let serverName = "admission.casecluster"
 
@@ -33,16 +33,32 @@ struct ClusterSecret: Sendable {
                         "this rescue file has no cluster secret, because its node ran without --peers: make one with openssl rand -hex 32"
                     )
                 }
-                guard Set(secret).count >= distinctBytesMin else { throw tooWeak }
+                guard isStrong(Array(secret)) else { throw tooWeak }
                 return Array(secret)
             }
-            guard bytes.count >= bytesMin else { throw tooWeak }
             while let last = bytes.last, "\r\n".utf8.contains(last) { bytes.removeLast() }
-            guard Set(bytes).count >= distinctBytesMin else { throw tooWeak }
+            guard isStrong(bytes) else { throw tooWeak }
             return bytes
         } catch {
             throw ConfigurationError(option: "cluster-secret-file", reason: "\(path): \(error)")
         }
+    }
+
+    /// Whether the text looks like enough random bytes. Whoever has reached the admission port once
+    /// can test guesses offline, so a passphrase is not enough.
+    static func isStrong(_ text: [UInt8]) -> Bool {
+        // Encoders of base64 break long lines.
+        let digits = text.map { Character(Unicode.Scalar($0)) }.filter {
+            !$0.isNewline && $0 != "="
+        }
+        guard Set(digits).count >= distinctDigitsMin, digits.allSatisfy(\.isASCII) else {
+            return false
+        }
+        if digits.allSatisfy(\.isHexDigit) { return digits.count * 4 >= bytesMin * 8 }
+        // Random base64 of this length lacks one of the two cases once in billions.
+        let isMixed = digits.contains(where: \.isUppercase) && digits.contains(where: \.isLowercase)
+        let isBase64 = digits.allSatisfy { $0.isLetter || $0.isNumber || "+/-_".contains($0) }
+        return isBase64 && isMixed && digits.count * 6 >= bytesMin * 8
     }
 
     init(_ bytes: [UInt8]) throws {

@@ -85,6 +85,21 @@ import Testing
         }
     }
 
+    @Test func aClusterSecretHas32BytesInHexadecimalOrBase64() {
+        let hex = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+        let base64 = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg="
+        for text in [hex, hex.uppercased(), base64, "\(base64.dropLast())\n\(base64)"] {
+            #expect(ClusterSecret.isStrong(Array(text.utf8)), "\(text)")
+        }
+        let weak = [
+            String(hex.prefix(32)), String(hex.prefix(62)), String(base64.prefix(40)),
+            String(repeating: "0123", count: 16), "",
+            "Correct horse battery staple, and a few more words to make it long",
+            "correcthorsebatterystaplecorrecthorsebatterystaple",
+        ]
+        for text in weak { #expect(!ClusterSecret.isStrong(Array(text.utf8)), "\(text)") }
+    }
+
     @Test func contradictionsAreRefused() throws {
         #expect(option(["plaintext": "true", "listen-host": "0.0.0.0"]) == "plaintext")
         #expect(option(["plaintext": "true", "client-roots": "r.pem"]) == "plaintext")
