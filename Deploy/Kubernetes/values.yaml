@@ -15,6 +15,7 @@ existingSecret: ""
 clusterDomain: cluster.local
 
 storage:
+  # Deploy/Guide/operations/kubernetes.md says how to raise it later.
   size: 20Gi
   className: ""
 resources:
@@ -46,12 +47,21 @@ ingress:
   className: ""
   host: help.example.com
   tlsSecret: ""
+  # The controller's addresses or networks, which are believed about a visitor's address and about HTTPS.
+  trustedProxies: []
   # The nodes speak HTTPS, take files of 25 MiB, and keep event streams open. Other controllers need their own words for that.
   annotations:
     nginx.ingress.kubernetes.io/backend-protocol: HTTPS
     nginx.ingress.kubernetes.io/proxy-body-size: 40m
     nginx.ingress.kubernetes.io/proxy-buffering: "off"
     nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
+
+# Only nodes reach the ports of replication and admission.
+networkPolicy:
+  enabled: true
+  # The sources that reach the desk and the API, and the metrics, as the `from` of a NetworkPolicy. An empty list admits all.
+  clients: []
+  metrics: [{namespaceSelector: {}}]
 
 restore:
   # A Secret with the key `rescue.json`. While it is set, no node runs, and a job restores the backup into the first node's volume.

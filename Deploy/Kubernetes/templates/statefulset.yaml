@@ -42,6 +42,12 @@ spec:
             - --certificate-hosts={{ .Release.Name }},{{ .Release.Name }}.{{ .Release.Namespace }},{{ $service }},{{ $service }}.{{ .Values.clusterDomain }}
             - --console-listen-host=0.0.0.0
             - --operations-listen-host=0.0.0.0
+            {{- if .Values.ingress.enabled }}
+            - --desk-address=https://{{ .Values.ingress.host }}
+            {{- with .Values.ingress.trustedProxies }}
+            - {{ printf "--trusted-proxies=%s" (join " " .) | quote }}
+            {{- end }}
+            {{- end }}
             {{- if and .Release.IsInstall .Values.bootstrap (not .Values.restore.rescueSecret) }}
             - --bootstrap
             {{- end }}

@@ -68,7 +68,10 @@ def test_an_api_server_accepts_the_chart(api):
     helm("lint", "--strict", CHART, "--set", "ingress.enabled=true,restore.rescueSecret=rescue")
     for space in ("new", "restored"):
         api("/api/v1/namespaces", {"metadata": {"name": space, "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}})
-    assert deploy("install", "new", "--set", "ingress.enabled=true") == (3, True)
+    assert deploy("install", "new", "--set", "ingress.enabled=true,ingress.trustedProxies={10.0.0.0/8,fc00::/7}") == (3, True)
+    rules = api("/apis/networking.k8s.io/v1/namespaces/new/networkpolicies/cases")["spec"]["ingress"]
+    nodes = [{"podSelector": render()["StatefulSet"]["spec"]["selector"]}]
+    assert [rule["from"] for rule in rules if {"replication", "admission"} & {port["port"] for port in rule["ports"]}] == [nodes]
     secret = api("/api/v1/namespaces/new/secrets/cases")["data"]
     assert deploy("upgrade", "new", "--reuse-values", "--set", "replicas=5") == (5, False)
     assert api("/api/v1/namespaces/new/secrets/cases")["data"] == secret
