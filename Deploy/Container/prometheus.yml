@@ -1,4 +1,4 @@
-# For compose.yaml. With the profile `five`, add node4 and node5.
+# For monitoring.yaml.
 rule_files: [alerts.yml]
 scrape_configs:
   - job_name: casecluster

@@ -3,17 +3,18 @@
 
 listen-port: 7400
 
-# The node is reachable only from this machine. To open it to colleagues, enable
-# these three lines, with this machine's host name.
+# The node is reachable only from this machine. A proxy such as Caddy opens the desk to your
+# team: see /usr/share/doc/casecluster/Deploy/Guide/install.md. For casectl and gRPC clients on
+# other machines, enable these two lines, with this machine's host name.
 #listen-host: "0.0.0.0"
-#console-listen-host: "0.0.0.0"
 #advertise: "help.example.com:7400"
 
-# For a cluster, every node has these two lines: see /usr/share/doc/casecluster/Deploy/Guide/install.md.
+# For a cluster, every node has these two lines.
 #peers: case1,case2,case3
 #cluster-secret-file: cluster.secret
 
-# A certificate that browsers trust. The user casenode must be able to read both files.
+# The desk without a proxy, with a certificate that browsers trust. The user casenode must be able to read both files.
+#console-listen-host: "0.0.0.0"
 #certificate: /etc/casecluster/node.pem
 #key: /etc/casecluster/node.key
 

@@ -19,12 +19,8 @@ install_engine() {
     echo "installing podman, and what it needs to build images and to name containers"
     apt-get update -qq
     DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
-        podman buildah runc netavark aardvark-dns iptables debootstrap python3-venv >/dev/null
-}
-
-install_compose() {
-    python3 -m venv "$own_tools/venv"
-    "$own_tools/venv/bin/pip" install --quiet --disable-pip-version-check podman-compose
+        podman podman-compose buildah runc netavark aardvark-dns iptables debootstrap caddy >/dev/null
+    if [ -d /run/systemd/system ]; then systemctl disable --now caddy; fi
 }
 
 # Without systemd, podman's default cgroup manager and event log don't work.
@@ -45,7 +41,7 @@ CONF
 works() { command -v "$1" >/dev/null && "$1" info >/dev/null 2>&1; }
 
 find_engine() {
-    if ! command -v podman >/dev/null && ! works docker && [ -n "$install" ]; then install_engine; fi
+    if [ -n "$install" ] && ! works docker && ! hash podman podman-compose caddy 2>/dev/null; then install_engine; fi
     configure_podman
     engine=
     local candidate
@@ -61,8 +57,6 @@ find_engine() {
         compose_command=(docker compose)
         return
     fi
-    PATH=$own_tools/venv/bin:$PATH
-    if ! command -v podman-compose >/dev/null && [ -n "$install" ]; then install_compose; fi
     command -v podman-compose >/dev/null || skip "podman is here without podman-compose (try --install)"
     compose_command=(podman-compose)
 }
@@ -96,22 +90,29 @@ find_runtime() {
 
 build_image() { # image name, directory of prebuilt programs
     find_runtime
-    local programs=built
+    local options=()
     if has_image "$swift_image"; then
-        echo "  the programs are built inside, on $swift_image: some 10 minutes"
+        echo "  the programs are built inside, on $swift_image: some 30 minutes"
     else
-        programs=given
+        options=(--build-context package=.build/packages)
         echo "  skipped: building the programs inside (there is no $swift_image here); those of $2 are taken"
         if [ ! -x "$2/programs" ]; then Deploy/Scripts/prepare && Deploy/Scripts/build; fi
         CASECLUSTER_BIN=$2 Deploy/Scripts/package --fast deb
     fi
-    local options=()
     # Only the older docker image format supports health checks. Docker uses it by default.
-    if [ "$engine" = podman ]; then options=(--format docker); fi
+    if [ "$engine" = podman ]; then options+=(--format docker); fi
     $engine build "${options[@]}" --file Deploy/Container/Containerfile --tag "$1" \
-        --build-arg PROGRAMS=$programs --build-arg SWIFT_IMAGE="$swift_image" \
+        --build-arg SWIFT_IMAGE="$swift_image" \
         --build-arg RUNTIME_IMAGE="$runtime_image" . >"$work/build.out" 2>&1 ||
         { tail -n 20 "$work/build.out"; exit 1; }
+}
+
+# Makes an image of one of this machine's programs, so that no registry is needed.
+wrap_program() { # image name, program, further lines of the Dockerfile
+    mkdir "$work/$2"
+    cp "$(command -v "$2")" "$work/$2"
+    printf '%s\n' "FROM $runtime_image" "COPY $2 /bin/" "${@:3}" >"$work/$2/Dockerfile"
+    $engine build --quiet --tag "$1" "$work/$2" >/dev/null
 }
 
 # Podman caches every build step as an unnamed image. The steps of this build are never reused.
