@@ -497,6 +497,7 @@ def sources():
         module = module_of(file)
         own = [t for t in TYPES.values() if t.file is file and not t.parent and t.name != "Nothing"]
         imports = {"Primitives", *(module_of(t.file) for t in TYPES.values() if t.file.name in file.dependency)} - {module}
+        imports |= {"CaseModel"} if "CaseDirectory" in imports else set()  # It declares the ids that the directory uses.
         if own:
             parts = [t.declaration() for t in own] + [methods(file, service) for service in file.service]
             yield generated(module, f"{pathlib.Path(file.name).stem}.proto"), source(file.name, imports, parts)

@@ -45,13 +45,15 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     kim.see("Waiting for your reply", "#moves")
     has_error("[name=text]", "This field is required.")  # The update has not wiped it.
 
-    # A requested link needs no click.
+    # A requested link names its account, and waits for a click.
     page.context.clear_cookies()
     page.goto(f"{node.address}/my")
     page.get_by_label("Email address").fill("kim@kund.example")
     page.locator("button.primary").click()
     kim.see("on its way", "main")
     page.goto(emailed("/my/signin"), wait_until="commit")
+    kim.see("signs you in as kim@kund.example", "main")
+    page.get_by_role("button", name="Sign in").click()
     kim.see("Waiting for your reply", ".many")
     look(pictures, kim, "customer-cases")
     node.ctl("case", "resolve", case, "--message", "We have changed a part in your street.", token=sam)

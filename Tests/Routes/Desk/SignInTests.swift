@@ -150,7 +150,7 @@ import Testing
             try await ann.press("View your case")
             check(ann.path, is: "/my/\(id)")
 
-            try await node.ctl("token rotate-key", as: sam, refuses: "admin")
+            try await node.ctl("token rotate-key", as: sam, refuses: "wrong-role")
             let admin = try await node.signIn("admin")
             try await admin.visit("/settings/api-tokens")
             try await admin.press("Rotate token key")

@@ -2,8 +2,8 @@ import CaseModel
 import Primitives
 
 extension EndedSessions {
-    /// Returns the name of the row for a `mailto:` address. It is a hash, so that no address outlives
-    /// an erasure. Plus addresses share a row, because they cost their owner nothing.
+    /// Returns the name of the row for a `mailto:` address. It is a hash, so that no address
+    /// outlives an erasure. Plus addresses share a row, because they cost their owner nothing.
     package static func customer(_ contact: PrincipalID) -> SHA256Digest {
         SHA256Digest(hashing: Array(ContactURI.quotaName(contact.rawValue).utf8))
     }

@@ -228,7 +228,8 @@ package struct SystemMeta: Hashable, Sendable, ProtoMessage {
     package var changes: UInt64
     /// The hash of the last entry in the directory's audit chain.
     package var lastChange: SHA256Digest
-    /// Grows with every command that ends customers' sessions. A session holds the value from its start.
+    /// Grows with every command that ends customers' sessions. A session holds the value from its
+    /// start.
     package var sessionSerial: UInt64
     /// All customers' sessions with a lower serial have ended.
     package var sessionFloor: UInt64

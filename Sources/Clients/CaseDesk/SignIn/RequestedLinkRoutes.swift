@@ -34,7 +34,7 @@ extension DeskRoutes {
     /// Says in plain text whose account a link signs in. A stranger may have sent their own link,
     /// to read what its user then writes.
     func describeLink(_ form: Form) async throws -> Response {
-        do {
+        do throws(CaseClientError) {
             let account = try await client.access.describeLink(form["token"])
             let (t, name, email) = (form.t, account.displayName, account.email)
             let who = name.isEmpty || email.isEmpty ? name + email : "\(name) (\(email))"
@@ -44,7 +44,8 @@ extension DeskRoutes {
                 headers: [.contentType: "text/plain; charset=utf-8"],
                 body: ResponseBody(byteBuffer: ByteBuffer(string: words))
             )
-        } catch let error as CaseClientError where error.isWrongToken {
+        } catch {
+            guard error.isWrongToken else { throw error }
             return Response(status: .unauthorized)
         }
     }

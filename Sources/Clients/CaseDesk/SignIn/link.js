@@ -11,6 +11,7 @@ async function openLink() {
   place.replaceChildren(document.querySelector("template[data-link]").content.cloneNode(true));
   const form = place.querySelector("form"), button = form.querySelector("button");
   form.elements.token.value = token;
+  document.querySelector("h1").textContent = button.textContent;
   while (form.isConnected) {
     const answer = await fetchWhole("/signin/account", { method: "POST", body: new URLSearchParams({ token }) }).catch(() => null);
     if (!form.isConnected) return;

@@ -101,8 +101,8 @@ struct LaterChanges {
         )
     }
 
-    /// Returns the commands that retire the keys, and end the chats, that were retired and ended later.
-    /// A customer also loses the addresses that were taken from their account.
+    /// Returns the commands that retire the keys, and end the chats, that were retired and ended
+    /// later. A customer also loses the addresses that were taken from their account.
     func retirements(in restored: SystemState) -> [SystemCommand] {
         let later = directory ?? restored
         let key =

@@ -137,7 +137,8 @@ extension Restore {
     /// Returns the commands that remove and limit staff once more. They are audited in an admin's
     /// name, so that `casectl agent restore` can undo a removal.
     ///
-    /// The node issues its new token to an account of the role admin. If none is left, one is added.
+    /// The node issues its new token to an account of the role admin. If none is left, one is
+    /// added.
     private static func staffCommands(
         _ staff: (removed: [PrincipalID], limited: [DirectoryEntry]),
         in restored: SystemState,

@@ -287,7 +287,8 @@ package struct RestoreReport: Encodable {
     package let removedAgain: Int
     /// The names of the staff and programs that the restore removed again.
     package let removedStaff: [String]
-    /// The names of those that lost a role, the admin permission or their address, as they had later.
+    /// The names of those that lost a role, the admin permission or their address, as they had
+    /// later.
     package let limitedStaff: [String]
     /// The webhooks that the restore has paused, because they were removed or changed later.
     package let pausedWebhooks: [String]

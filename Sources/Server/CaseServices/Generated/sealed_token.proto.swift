@@ -1,6 +1,7 @@
 // Written by Protocol/generate from casecluster/node/sealed_token.proto. Do not edit.
 
 import CaseDirectory
+import CaseModel
 import Primitives
 
 /// A customer's or a visitor's token. It is encrypted with the token key and stored nowhere, so that
@@ -32,7 +33,8 @@ package struct SealedToken: Hashable, Sendable, ProtoMessage {
     /// The address that got the link, as `mailto:…`, or `visitor:` and a digest of the visitor's key.
     package var holder: PrincipalID
     package var expiresAt: Timestamp
-    /// The only case that the token opens, and its customer. The token fails once the case has another.
+    /// The only case that the token opens, and its customer. The token fails once the case has
+    /// another.
     package var caseID: CaseID?
     package var requester: PrincipalID?
     /// A session, or the session that a sign-in link starts.

@@ -6,7 +6,8 @@ import Primitives
 extension SealedToken {
     /// Lets secret scanners detect leaked tokens.
     private static let prefix = "ccl_"
-    /// The lifetime of a case's link or chat. It covers the life of a case and some time afterwards.
+    /// The lifetime of a case's link or chat. It covers the life of a case and some time
+    /// afterwards.
     private static let caseLifetime = TimeSpan.days(90)
     private static let uploadLifetime = TimeSpan.seconds(600)
     /// The calls that a chat's token may make. Anybody can get such a token, so a new call stays

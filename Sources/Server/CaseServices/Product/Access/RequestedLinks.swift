@@ -12,13 +12,14 @@ import Synchronization
 /// Sends the sign-in links that people ask for, within limits that keep strangers from flooding an
 /// inbox or harming the company's reputation as a sender.
 ///
-/// No request keeps anybody out. An address that has reached its limit has valid links in its inbox,
-/// and only addresses that have never written share a limit.
+/// No request keeps anybody out. An address that has reached its limit has valid links in its
+/// inbox, and only addresses that have never written share a limit.
 ///
 /// The hourly limits are counted in the shards, so they hold for the cluster. Each node checks them
 /// in memory first, so that a flood causes no replicated writes.
 final class RequestedLinks: Sendable {
-    /// A link outlasts the wait for the next: the cluster's hour, and 20 minutes for a node's count.
+    /// A link outlasts the wait for the next: the cluster's hour, and 20 minutes for a node's
+    /// count.
     private static let lifetime = TimeSpan.seconds(2 * 3_600)
     private static let perAddressPerHour = 3
     /// The limit for all addresses that have never written.
@@ -113,8 +114,8 @@ final class RequestedLinks: Sendable {
         if !hasCases, state.principal(actor.id) == nil {
             // The shared limit comes first: an address must be charged only for links that it gets.
             guard try await admitsNewcomer(from: network) else { return nil }
-            // Plus addresses and Unicode spellings of a domain reach one inbox, but their links open
-            // other accounts. They share a limit, which is not that of the plain address.
+            // Plus addresses and Unicode spellings of a domain reach one inbox, but their links
+            // open other accounts. They share a limit, which is not that of the plain address.
             let ascii = ContactURI.address(in: contact).map { OutgoingMail.ascii($0) } ?? contact
             let inbox = ContactURI.quotaName(ContactURI.mail(ascii) ?? contact)
             if inbox != contact { name = "spellings of \(inbox)" }

@@ -4,7 +4,8 @@ import CaseModel
 import CaseStore
 import Primitives
 
-/// Erases a person: ends their sessions, then erases each case of their identities, then the profile.
+/// Erases a person: ends their sessions, then erases each case of their identities, then the
+/// profile.
 ///
 /// The profile goes last, because it alone connects the identities. An interrupted erasure
 /// therefore finds the rest when it is repeated.

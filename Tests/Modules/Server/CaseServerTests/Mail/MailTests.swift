@@ -342,12 +342,13 @@ import Testing
             #expect(said?.linkSentTo == "rolf@kund.example")
             #expect(entries.first?.linkSentTo.isEmpty == true)
             // Signing out ends the browser's session, and leaves the link valid.
-            let session = try await scene.node.call(DirectoryMethods.signIn, token: token)
+            let session = try await scene.node.call(DirectoryMethods.signIn, token: code)
             try await scene.node.call(DirectoryMethods.signOut, token: session.secret)
             let ended = await refusal {
                 try await scene.node.call(DirectoryMethods.me, token: session.secret)
             }
             #expect(ended?.code == .unauthenticated)
+            try await scene.node.call(DirectoryMethods.signIn, token: code)
             _ = try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
             // After staff correct the customer's address, the link sent to the old address stops
             // working.
