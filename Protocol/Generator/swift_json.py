@@ -109,8 +109,9 @@ KEYS = {
     "Problem": "kind? subject? node? summary=@summary reason",
     "Night": "number boundary shards_done finished erase_after_years?",
     "BackupStatus": """target=@target?.location? encrypted keep_ms=keep restorable_from restorable_until problems gap_from gap_until
-        damaged_before verified_at drill_running=@isDrilling drill_cases=drill.cases drill_problem=drill.problem?
+        damaged_before lost_files verified_at drill_running=@isDrilling drill_cases=drill.cases drill_problem=drill.problem?
         drill_completed=drill.completed?""",
+    "VerifyReplicasResponse": "repaired problems incomplete",
     "BackupProblem": "node_id=@node.rawValue reason",
 }
 

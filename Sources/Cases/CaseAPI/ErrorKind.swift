@@ -47,6 +47,7 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     case cancelled
     case directoryOld = "directory-old"
     case diskFull = "disk-full"
+    case fileDamaged = "file-damaged"
     case feedTooOld = "feed-too-old"
     case keyReused = "key-reused"
     case attachmentCapacityExceeded = "no-room-for-files"

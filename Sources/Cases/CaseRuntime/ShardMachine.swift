@@ -168,7 +168,10 @@ extension ShardMachine {
         // reported when commands are applied, but installing the snapshot skipped those commands.
         let due = try store.read { reader throws(StoreError) in try reader.nextDueAt() }
         notify(ShardChange(due: due, needsDispatch: true))
-        for listener in listeners.withLock({ $0 }) { listener.shardChanged(shard) }
+        for listener in listeners.withLock({ $0 }) {
+            listener.shardChanged(shard)
+            listener.snapshotInstalled(shard)
+        }
     }
 }
 
@@ -182,6 +185,8 @@ package protocol ShardListener: Sendable {
     /// Called when erasing a case has removed a person's name from existing items of the change
     /// feed. Cached copies of those items are now outdated.
     func feedRewritten(_ shard: ShardID)
+    /// Called when a copy of another replica's store has replaced this one.
+    func snapshotInstalled(_ shard: ShardID)
     /// Called when an applied change concerns the coordinator. The transaction is not committed
     /// yet, so read linearizably to see it.
     func notifyCoordinator(_ shard: ShardID, _ change: ShardChange)
@@ -191,6 +196,7 @@ extension ShardListener {
     package var isWatching: Bool { false }
     package func shardChanged(_ shard: ShardID) {}
     package func feedRewritten(_ shard: ShardID) {}
+    package func snapshotInstalled(_ shard: ShardID) {}
     package func notifyCoordinator(_ shard: ShardID, _ change: ShardChange) {}
 }
 

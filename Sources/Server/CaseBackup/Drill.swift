@@ -10,16 +10,19 @@ package struct Drill: Sendable {
     private var repository: Repository { shipper.repository }
     /// The objects that are lost with their spares.
     private let lost = Findings()
+    /// The stored files that were damaged before they were backed up.
+    private let files = Findings()
     /// The missing spares that the drill has written.
     package let completed = Findings()
 
     package init(of shipper: Shipper) { self.shipper = shipper }
 
-    /// Restores the latest backed-up state and verifies every case. Then reads every object and its
+    /// Restores the latest state and verifies every case and file. Then reads every object and its
     /// spare, and repairs the one from the other. Calls `verified` with each shard's number of
     /// cases. Blocks its thread.
     /// - Throws: `Damage` if an object is lost. Repaired damage is a `BackupError`, because the
-    ///   operator should know of a target that loses data.
+    ///   operator should know of a target that loses data. `DamagedFiles` if the objects are sound,
+    ///   but a stored file in them is not.
     package func run(scratch: Scratch, verified: (UInt64) throws -> Void) throws {
         let groups = try repository.manifest().groups
         try noting { try repair("manifest") }
@@ -36,6 +39,10 @@ package struct Drill: Sendable {
         let repairs =
             repaired.isEmpty ? [] : ["found and repaired: " + repaired.joined(separator: "; ")]
         guard gone.isEmpty else { throw Damage((gone + repairs).joined(separator: "; ")) }
+        let damaged = files.take()
+        guard damaged.isEmpty else {
+            throw DamagedFiles(description: (damaged + repairs).joined(separator: "; "))
+        }
         if let words = repairs.first {
             throw BackupError("\(words). Check the target, and verify again")
         }
@@ -58,22 +65,27 @@ package struct Drill: Sendable {
                 let location = StoreLocation(directory: folder.path, name: "drill")
                 try restorer.rebuild(group, at: location)
                 if let shard = group.shard {
-                    try verified(Self.verifyCases(of: shard, at: location))
+                    try verified(verifyCases(of: shard, at: location))
                 }
             }
         }
     }
 
-    private static func verifyCases(of shard: ShardID, at location: StoreLocation) throws -> UInt64
-    {
+    private func verifyCases(of shard: ShardID, at location: StoreLocation) throws -> UInt64 {
         var configuration = StoreConfiguration()
         configuration.readerAgeMax = configuration.snapshotAgeMax
         let store = try ShardStore(at: location, shard: shard, configuration: configuration)
+        // A damaged original also breaks its case's audit chain. It is reported once, as a file.
+        var named: Set<CaseID> = []
+        for file in try store.damagedFiles() {
+            files.add(Damage("\(file.name) is damaged"), of: file.name)
+            if case .original(let id, _) = file.part { named.insert(id) }
+        }
         var (count, last): (UInt64, CaseID?) = (0, nil)
         repeat {
             last = try store.read { reader throws(StoreError) in
                 let ids = try reader.caseIDs(after: last)
-                for id in ids {
+                for id in ids where !named.contains(id) {
                     guard case .intact = try reader.verify(id) else {
                         throw .corrupt(detail: "the audit chain of case \(id) is broken")
                     }

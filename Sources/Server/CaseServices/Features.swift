@@ -179,7 +179,19 @@ package final class Features: Sendable {
         upgrades.register(in: &router)
         jobs.append { await upgrades.run() }
 
-        backup = BackupJobs(accounts: accounts, scratchPath: scratchPath, rescue: rescue, log: log)
+        let repairs = FileRepairs(context: context, metrics: metrics, log: log)
+        let comparison = ReplicaComparison(files: repairs, log: log)
+        comparison.register(in: &router)
+        jobs.append { await repairs.run() }
+        jobs.append { await comparison.run() }
+
+        backup = BackupJobs(
+            accounts: accounts,
+            files: repairs,
+            scratchPath: scratchPath,
+            rescue: rescue,
+            log: log
+        )
         BackupService(jobs: backup).register(in: &router)
         jobs.append { [backup] in await backup.run() }
 
@@ -196,7 +208,7 @@ package final class Features: Sendable {
         intake.register(in: &router)
         context.serve(&router, CasesMethods.upload, FilesService(cases: cases).upload)
 
-        listeners = [watch, mail, assistant, webhooks]
+        listeners = [watch, mail, assistant, webhooks, context.suspectShards]
         self.jobs = jobs
     }
 

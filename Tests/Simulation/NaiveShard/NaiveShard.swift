@@ -71,7 +71,7 @@ struct NaiveShard {
         now = max(now, at)
         expire()
         switch command {
-        case .putChunk, .erasePage, .onProfile, .eraseProfile:
+        case .putChunk, .repairFile, .erasePage, .onProfile, .eraseProfile:
             preconditionFailure("neither the random log nor a simulation sends this")
         case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)

@@ -254,10 +254,12 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var gapFromMs: Int64 = 0
         internal var gapUntilMs: Int64 = 0
         internal var damagedBeforeMs: Int64 = 0
+        internal var lostFiles: [String] = []
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(20, self.lostFiles)
             writer.plain(15, self.damagedBeforeMs)
             writer.plain(14, self.gapUntilMs)
             writer.plain(13, self.gapFromMs)
@@ -291,6 +293,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
             self.gapFromMs = try reader.plain(13)
             self.gapUntilMs = try reader.plain(14)
             self.damagedBeforeMs = try reader.plain(15)
+            self.lostFiles = try reader.repeated(20)
         }
     }
 
@@ -369,6 +372,11 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.damagedBeforeMs }
         _modify { Box.makeUnique(&box); yield &box.value.damagedBeforeMs }
     }
+    /// Names the stored files of which no replica has a good copy, so that the backup gets none either.
+    public var lostFiles: [String] {
+        get { box.value.lostFiles }
+        _modify { Box.makeUnique(&box); yield &box.value.lostFiles }
+    }
 
     public init(
     ) {
@@ -381,7 +389,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before", 20: "lost_files"] }
 }
 
 public struct OpenRequest: Hashable, Sendable, CallMessage {

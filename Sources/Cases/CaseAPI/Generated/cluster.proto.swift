@@ -457,6 +457,54 @@ public struct ChecksumsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "node_id", 2: "shards"] }
 }
 
+/// A request to compare the replicas.
+public struct VerifyReplicasRequest: Hashable, Sendable, CallMessage {
+    /// Returns the state without starting a run.
+    public var watchOnly: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.watchOnly)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.watchOnly = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "watch_only"] }
+}
+
+/// The result of the last comparison of the replicas.
+public struct VerifyReplicasResponse: Hashable, Sendable, CallMessage {
+    /// True until the requested run has finished.
+    public var running: Bool = false
+    /// The damage that is known, one problem for each node.
+    public var problems: [Problem] = []
+    /// The number of chunks and original messages that the run has repaired.
+    public var repaired: UInt32 = 0
+    /// The groups of which a replica was down, behind or too busy to be compared, such as "shard 3".
+    public var incomplete: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(4, self.incomplete)
+        writer.plain(3, self.repaired)
+        writer.repeated(2, self.problems)
+        writer.plain(1, self.running)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.running = try reader.plain(1)
+        self.problems = try reader.allKnown(2)
+        self.repaired = try reader.plain(3)
+        self.incomplete = try reader.repeated(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "running", 2: "problems", 3: "repaired", 4: "incomplete"] }
+}
+
 /// A request to drain a node, or to end its drain.
 public struct DrainNodeRequest: Hashable, Sendable, CallMessage {
     /// The node's ID. Required.
@@ -843,6 +891,7 @@ package enum ClusterMethods {
     package static let setSettings = ProtocolMethod<SetSettingsRequest, GetSettingsResponse>(path: "/casecluster.v1.Cluster/SetSettings")
     package static let nights = ProtocolMethod<NightsRequest, NightsResponse>(path: "/casecluster.v1.Cluster/Nights")
     package static let checksums = ProtocolMethod<ChecksumsRequest, ChecksumsResponse>(path: "/casecluster.v1.Cluster/Checksums")
+    package static let verifyReplicas = ProtocolMethod<VerifyReplicasRequest, VerifyReplicasResponse>(path: "/casecluster.v1.Cluster/VerifyReplicas")
     package static let drainNode = ProtocolMethod<DrainNodeRequest, DrainNodeResponse>(path: "/casecluster.v1.Cluster/DrainNode")
     package static let decommissionNode = ProtocolMethod<DecommissionRequest, DecommissionResponse>(path: "/casecluster.v1.Cluster/DecommissionNode")
     package static let readmitNode = ProtocolMethod<ReadmitRequest, DecommissionResponse>(path: "/casecluster.v1.Cluster/ReadmitNode")

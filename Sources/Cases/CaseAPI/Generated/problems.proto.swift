@@ -28,6 +28,9 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
     case languageModel = 10
     /// A webhook's events can't be delivered, and wait. The subject is its name.
     case webhook = 11
+    /// A node has a damaged file, or rows that differ from those of the other replicas. The subject
+    /// lists the groups. The node is 0 if no majority shows which replica is right.
+    case damagedData = 15
 
     public var label: String {
         switch self {
@@ -42,6 +45,7 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
         case .embeddings: "embeddings"
         case .languageModel: "language-model"
         case .webhook: "webhook"
+        case .damagedData: "damaged-data"
         }
     }
 }

@@ -26,7 +26,8 @@ package enum SystemAccess {
         return switch command {
         case .addMember, .updateMember, .drainMember, .removeMember, .replaceMember, .setSettings,
             .raiseClusterVersion, .issueToken, .revokeToken, .putBackup, .stopBackup, .requestDrill,
-            .openCluster, .decommissionMember, .readmitMember, .skipEvent, .rotateTokenKey:
+            .openCluster, .decommissionMember, .readmitMember, .skipEvent, .rotateTokenKey,
+            .requestVerification:
             entry.isAdmin
         case .setPresence(let subject, _):
             role == .supervisor

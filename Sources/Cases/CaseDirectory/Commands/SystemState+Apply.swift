@@ -201,6 +201,9 @@ extension SystemState {
         case .stopBackup: stopBackup()
         case .reportBackup(let problem): try report(problem)
         case .reportProblems(let node, let problems): try report(problems, of: node)
+        case .requestVerification: requestVerification()
+        case .reportDamage(let group, let checked, let damage): report(damage, in: group, checked)
+        case .finishVerification(let run): finishVerification(run)
         case .requestDrill: try requestDrill()
         case .reportDrill(let drill): try report(drill)
         case .restore(let restoration, let id, let members, let keepsTokens):

@@ -100,6 +100,8 @@ extension SystemState {
         // Stop backing up. The original cluster may still be running and writing to the same backup
         // location.
         _ = stopBackup()
+        // The damage was that of the former nodes, whose ids the new ones may have.
+        if verification != Verification() { erase(.verification(verification)) }
 
         for record in members { erase(.member(record)) }
         place(founders: founders, of: identity)

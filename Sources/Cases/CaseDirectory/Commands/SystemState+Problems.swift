@@ -52,7 +52,7 @@ extension SystemState {
         return "\(node)"
     }
 
-    /// The problems of mailboxes, webhooks, the backup and nodes, as far as the cluster has recorded
+    /// The problems of replicas, mailboxes, webhooks, the backup and nodes, as far as the cluster has recorded
     /// them.
     ///
     /// A node that is down can't withdraw its reports, so it is listed only as down.
@@ -91,7 +91,7 @@ extension SystemState {
         if let failure = backup?.drill.problem, !failure.isEmpty {
             found.append(Problem(.backup, "its last drill failed: \(failure)"))
         }
-        return found + webhookProblems
+        return damageProblems + found + webhookProblems
     }
 
     /// A problem for each queue whose team has no agent or supervisor. Scans all principals.

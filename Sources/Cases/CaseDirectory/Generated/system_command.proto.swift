@@ -202,6 +202,12 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case openCluster(sendsWaiting: Bool)
     /// A node replaces the list of the problems that only it can see.
     case reportProblems(NodeID, [Problem])
+    /// Asks the coordinator to repair damaged files and to compare the replicas now.
+    case requestVerification
+    /// Replaces the recorded damage of the checked replicas of one group.
+    case reportDamage(group: UInt32, checked: [NodeID], damage: [ReplicaDamage])
+    /// The coordinator has been through all groups.
+    case finishVerification(VerificationRun)
     /// Moves a member's replicas to the others, and then removes it.
     case decommissionMember(NodeID)
     /// Lets a node join at a decommissioned member's address. A member that is still leaving stays,
@@ -294,6 +300,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .restore: 39
         case .openCluster: 40
         case .reportProblems: 41
+        case .requestVerification: 75
+        case .reportDamage: 76
+        case .finishVerification: 77
         case .decommissionMember: 42
         case .readmitMember: 43
         case .setUp: 50
@@ -466,6 +475,17 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.repeated(2, value2)
             writer.plain(1, value1)
             writer.nest(41, since: end)
+        case .requestVerification:
+            let end = writer.count
+            writer.nest(75, since: end)
+        case .reportDamage(let value1, let value2, let value3):
+            let end = writer.count
+            writer.repeated(3, value3)
+            writer.repeated(2, value2)
+            writer.plain(1, value1)
+            writer.nest(76, since: end)
+        case .finishVerification(let value77):
+            writer.put(77, value77)
         case .decommissionMember(let value42):
             writer.put(42, value42)
         case .readmitMember(let value43):
@@ -684,6 +704,18 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .reportProblems(try reader.plain(1), try reader.repeated(2))
             try reader.leave(outer)
             try reader.advance()
+        case 75:
+            let outer = try reader.enter()
+            self = .requestVerification
+            try reader.leave(outer)
+            try reader.advance()
+        case 76:
+            let outer = try reader.enter()
+            self = .reportDamage(group: try reader.plain(1), checked: try reader.repeated(2), damage: try reader.repeated(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 77:
+            self = .finishVerification(try reader.take())
         case 42:
             self = .decommissionMember(try reader.take())
         case 43:
@@ -803,6 +835,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.restore(let left1, let left2, let left3, let left4), .restore(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.openCluster(let left1), .openCluster(let right1)): return left1 == right1
         case (.reportProblems(let left1, let left2), .reportProblems(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.reportDamage(let left1, let left2, let left3), .reportDamage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.finishVerification(let left77), .finishVerification(let right77)): return left77 == right77
         case (.decommissionMember(let left42), .decommissionMember(let right42)): return left42 == right42
         case (.readmitMember(let left43), .readmitMember(let right43)): return left43 == right43
         case (.setUp(let left50), .setUp(let right50)): return left50 == right50

@@ -28,6 +28,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case provider(MailProviderRecord)
     case backup(BackupRecord)
     case restoration(Restoration)
+    case verification(Verification)
     case widget(WidgetRecord)
     case blockedSender(BlockedSenderRecord)
     case field(CustomFieldRecord)
@@ -64,6 +65,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .provider: 18
         case .backup: 19
         case .restoration: 20
+        case .verification: 75
         case .widget: 21
         case .blockedSender: 30
         case .field: 22
@@ -120,6 +122,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(19, value19)
         case .restoration(let value20):
             writer.put(20, value20)
+        case .verification(let value75):
+            writer.put(75, value75)
         case .widget(let value21):
             writer.put(21, value21)
         case .blockedSender(let value30):
@@ -187,6 +191,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .backup(try reader.take())
         case 20:
             self = .restoration(try reader.take())
+        case 75:
+            self = .verification(try reader.take())
         case 21:
             self = .widget(try reader.take())
         case 30:
@@ -1447,6 +1453,118 @@ package struct NightRecord: Hashable, Sendable, ProtoMessage {
         self.shardsDone = try reader.plain(5)
         self.finishedAt = try reader.optional(6)
         self.eraseAfterYears = try reader.plain(7)
+    }
+}
+
+/// The comparison of replicas, and the damage that is known.
+package struct Verification: Hashable, Sendable, ProtoMessage {
+    /// The number of runs that admins have asked for.
+    package var requests: UInt64
+    /// The last finished run.
+    package var last: VerificationRun
+    /// At most one for each group and node, in that order.
+    package var damage: [ReplicaDamage]
+
+    package init(
+        requests: UInt64 = 0,
+        last: VerificationRun = VerificationRun(),
+        damage: [ReplicaDamage] = []
+    ) {
+        self.requests = requests
+        self.last = last
+        self.damage = damage
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.damage)
+        writer.plain(2, self.last)
+        writer.plain(1, self.requests)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.requests = try reader.plain(1)
+        self.last = try reader.plain(2)
+        self.damage = try reader.repeated(3)
+    }
+}
+
+/// One comparison of the replicas of all groups.
+package struct VerificationRun: Hashable, Sendable, ProtoMessage {
+    /// The value of `Verification.requests`, and the last finished nightly run, when it began.
+    package var request: UInt64
+    package var night: UInt64
+    /// The number of file parts that it has repaired.
+    package var repaired: UInt32
+    /// The groups of which a replica was down, behind or too busy to be compared.
+    package var incomplete: [UInt32]
+
+    package init(
+        request: UInt64 = 0,
+        night: UInt64 = 0,
+        repaired: UInt32 = 0,
+        incomplete: [UInt32] = []
+    ) {
+        self.request = request
+        self.night = night
+        self.repaired = repaired
+        self.incomplete = incomplete
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(4, self.incomplete)
+        writer.plain(3, self.repaired)
+        writer.plain(2, self.night)
+        writer.plain(1, self.request)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.request = try reader.plain(1)
+        self.night = try reader.plain(2)
+        self.repaired = try reader.plain(3)
+        self.incomplete = try reader.repeated(4)
+    }
+}
+
+package struct ReplicaDamage: Hashable, Sendable, ProtoMessage {
+    package var group: UInt32
+    /// 0 if the replicas differ, and no majority shows which is right.
+    package var node: NodeID
+    package var reason: String
+    /// True if the reason names a file of which no responding replica has a good copy.
+    package var isLostFile: Bool
+
+    package init(
+        group: UInt32 = 0,
+        node: NodeID,
+        reason: String = "",
+        isLostFile: Bool = false
+    ) {
+        self.group = group
+        self.node = node
+        self.reason = reason
+        self.isLostFile = isLostFile
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.isLostFile)
+        writer.plain(3, self.reason)
+        writer.plain(2, self.node)
+        writer.plain(1, self.group)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.group = try reader.plain(1)
+        self.node = try reader.plain(2)
+        self.reason = try reader.plain(3)
+        self.isLostFile = try reader.plain(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.group == right.group else { return false }
+        guard left.node == right.node else { return false }
+        guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        guard left.isLostFile == right.isLostFile else { return false }
+        return true
     }
 }
 

@@ -48,6 +48,7 @@ enum RecordKind: UInt8 {
     case restoration = 20
     case tokenKey = 52
     case endedSessions = 53
+    case verification = 75
     case articleVersion = 161
     case notificationMark = 240
 }
@@ -64,6 +65,7 @@ extension SystemRecord {
         case .restoration: Self.key(.restoration, "")
         case .tokenKey: Self.key(.tokenKey, "")
         case .endedSessions(let row): Self.key(.endedSessions, "\(row.customer)")
+        case .verification: Self.key(.verification, "")
         case .presence(let record): Self.key(.presence, record.principal.rawValue)
         case .notificationMark(let mark): Self.key(.notificationMark, mark.principal.rawValue)
         case .token(let token): Self.key(.token, token.id)

@@ -20,6 +20,7 @@ package struct SystemState: Sendable, Equatable {
     /// The most recent nightly runs, oldest first. Holds at most `SystemLimits.nightsKept`.
     package internal(set) var nights: [NightRecord] = []
     package internal(set) var backup: BackupRecord?
+    package internal(set) var verification = Verification()
     /// Nil if the cluster was never restored.
     package internal(set) var restoration: Restoration?
 
@@ -126,6 +127,7 @@ package struct SystemState: Sendable, Equatable {
         case .restoration(let record): restoration = record
         case .tokenKey(let record): rotatedKey = record
         case .endedSessions(let row): endedSessionTable[TextKey("\(row.customer)")] = row
+        case .verification(let record): verification = record
         case .change, .articleVersion: break
         default: setRow(of: record.requiredItem, isPresent: true)
         }
@@ -147,6 +149,7 @@ package struct SystemState: Sendable, Equatable {
         case .formerName(let id): formerNames[TextKey(id.rawValue)] = nil
         case .backup: backup = nil
         case .endedSessions(let row): endedSessionTable[TextKey("\(row.customer)")] = nil
+        case .verification: verification = Verification()
         case .member(let record): memberTable[record.member.id] = nil
         case .meta, .cluster, .restoration, .shard, .settings, .tokenKey, .change, .articleVersion:
             preconditionFailure("these rows are never erased")

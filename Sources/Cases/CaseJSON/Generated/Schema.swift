@@ -20,7 +20,7 @@ enum Scoring 0 SCORING_UNSPECIFIED 1 SCORING_PIECES 2 SCORING_MIXED
 enum HelpReason 0 HELP_REASON_UNSPECIFIED 1 HELP_REASON_ANSWER_LATE 2 HELP_REASON_SOLUTION_LATE 3 HELP_REASON_URGENT
 enum EntryKind 0 ENTRY_KIND_UNSPECIFIED 1 ENTRY_KIND_CREATED 2 ENTRY_KIND_COMMENT 3 ENTRY_KIND_NOTE 4 ENTRY_KIND_STATUS 5 ENTRY_KIND_ASSIGNMENT 6 ENTRY_KIND_FIELD 7 ENTRY_KIND_INTERACTION 8 ENTRY_KIND_SURVEY 9 ENTRY_KIND_ERASED 10 ENTRY_KIND_DELIVERY 15 ENTRY_KIND_DRAFT 16 ENTRY_KIND_REVIEW 145 ENTRY_KIND_REDACTION 150 ENTRY_KIND_SCHEDULED_REPLY
 enum RestoreStage 0 RESTORE_STAGE_UNSPECIFIED 1 RESTORE_STAGE_CLOSED 2 RESTORE_STAGE_OPENING 3 RESTORE_STAGE_READ_ONLY
-enum ProblemKind 0 PROBLEM_KIND_UNSPECIFIED 1 PROBLEM_KIND_MAILBOX 2 PROBLEM_KIND_RELAY 3 PROBLEM_KIND_BACKUP 4 PROBLEM_KIND_DISK 5 PROBLEM_KIND_CERTIFICATE 6 PROBLEM_KIND_NODE_DOWN 7 PROBLEM_KIND_QUEUE_WITHOUT_AGENTS 8 PROBLEM_KIND_SEARCH_INDEX 9 PROBLEM_KIND_EMBEDDINGS 10 PROBLEM_KIND_LANGUAGE_MODEL 11 PROBLEM_KIND_WEBHOOK
+enum ProblemKind 0 PROBLEM_KIND_UNSPECIFIED 1 PROBLEM_KIND_MAILBOX 2 PROBLEM_KIND_RELAY 3 PROBLEM_KIND_BACKUP 4 PROBLEM_KIND_DISK 5 PROBLEM_KIND_CERTIFICATE 6 PROBLEM_KIND_NODE_DOWN 7 PROBLEM_KIND_QUEUE_WITHOUT_AGENTS 8 PROBLEM_KIND_SEARCH_INDEX 9 PROBLEM_KIND_EMBEDDINGS 10 PROBLEM_KIND_LANGUAGE_MODEL 11 PROBLEM_KIND_WEBHOOK 15 PROBLEM_KIND_DAMAGED_DATA
 enum Presence 0 PRESENCE_UNSPECIFIED 1 PRESENCE_AVAILABLE 2 PRESENCE_AWAY 3 PRESENCE_OFFLINE
 enum FieldKind 0 FIELD_KIND_UNSPECIFIED 1 FIELD_KIND_TEXT 2 FIELD_KIND_NUMBER 3 FIELD_KIND_CHOICE 4 FIELD_KIND_DATE
 enum Obstacle 0 OBSTACLE_UNSPECIFIED 1 OBSTACLE_NOBODY 2 OBSTACLE_SKILLS 3 OBSTACLE_ABSENT 4 OBSTACLE_FULL 5 OBSTACLE_OFFERS 6 OBSTACLE_DECLINED 7 OBSTACLE_KEPT_FOR_CHAT
@@ -292,6 +292,8 @@ message SetSettingsRequest
 message ChecksumsRequest
 message ShardChecksum
 message ChecksumsResponse
+message VerifyReplicasRequest
+message VerifyReplicasResponse
 message DrainNodeRequest
 message DrainNodeResponse
 message DecommissionRequest
@@ -562,6 +564,7 @@ field BackupStatus 12 verified_at verifiedAt int64 plain
 field BackupStatus 13 gap_from gapFrom int64 plain
 field BackupStatus 14 gap_until gapUntil int64 plain
 field BackupStatus 15 damaged_before damagedBefore int64 plain
+field BackupStatus 20 lost_files lostFiles string repeated
 field OpenRequest 1 dry_run dryRun bool plain
 field OpenRequest 2 send_waiting sendWaiting bool plain
 field OpenResponse 1 stage stage RestoreStage plain
@@ -1478,6 +1481,11 @@ field ShardChecksum 2 applied_index appliedIndex uint64 plain
 field ShardChecksum 3 checksum checksum bytes plain
 field ChecksumsResponse 1 node_id nodeId uint64 plain
 field ChecksumsResponse 2 shards shards ShardChecksum repeated
+field VerifyReplicasRequest 1 watch_only watchOnly bool plain
+field VerifyReplicasResponse 1 running running bool plain
+field VerifyReplicasResponse 2 problems problems Problem repeated
+field VerifyReplicasResponse 3 repaired repaired uint32 plain
+field VerifyReplicasResponse 4 incomplete incomplete string repeated
 field DrainNodeRequest 1 node_id nodeId uint64 plain
 field DrainNodeRequest 2 undo undo bool plain
 field DrainNodeResponse 1 groups_needing groupsNeeding uint32 plain
@@ -1733,6 +1741,7 @@ method /casecluster.v1.Cluster/SetSetting SetSettingRequest SetSettingResponse
 method /casecluster.v1.Cluster/SetSettings SetSettingsRequest GetSettingsResponse
 method /casecluster.v1.Cluster/Nights NightsRequest NightsResponse
 method /casecluster.v1.Cluster/Checksums ChecksumsRequest ChecksumsResponse
+method /casecluster.v1.Cluster/VerifyReplicas VerifyReplicasRequest VerifyReplicasResponse
 method /casecluster.v1.Cluster/DrainNode DrainNodeRequest DrainNodeResponse
 method /casecluster.v1.Cluster/DecommissionNode DecommissionRequest DecommissionResponse
 method /casecluster.v1.Cluster/ReadmitNode ReadmitRequest DecommissionResponse

@@ -112,6 +112,11 @@ extension ShardRequest<Grant> {
         Self(.putChunk(file: file, number: number, bytes: bytes, upload: upload))
     }
 
+    /// Overwrites a part of a stored file on all replicas. Denied if the file is gone.
+    package static func repairFile(_ part: FilePart, content: [UInt8]) -> Self {
+        Self(.repairFile(part, content: content))
+    }
+
     /// Records what a chat's visitor has seen. Denied if no reply is newly seen.
     package static func markSeen(_ id: CaseID, through number: UInt64) -> Self {
         Self(.markSeen(id, through: number))

@@ -52,6 +52,53 @@ package struct MailboxRead: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// A piece of a stored file that has a digest of its own.
+package enum FilePart: Hashable, Sendable, ProtoMessage {
+    /// A chunk of an attachment.
+    case chunk(file: SHA256Digest, number: UInt64)
+    /// The raw message of an email, chat or call.
+    case original(caseID: CaseID, digest: SHA256Digest)
+
+    /// The number of the member that is set.
+    package var fieldNumber: UInt8 {
+        switch self {
+        case .chunk: 1
+        case .original: 2
+        }
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        switch self {
+        case .chunk(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(1, since: end)
+        case .original(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(2, since: end)
+        }
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        switch reader.field {
+        case 1:
+            let outer = try reader.enter()
+            self = .chunk(file: try reader.plain(1), number: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        case 2:
+            let outer = try reader.enter()
+            self = .original(caseID: try reader.plain(1), digest: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
+        default: throw reader.unexpected
+        }
+    }
+}
+
 /// A command of a shard's log.
 package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// A command on one case. Its result is stored under its idempotency key.
@@ -111,6 +158,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Stores one chunk of a file. A file that no command attaches within a day is removed.
     /// Returns 0 if an upload exceeds the budget of its case.
     case putChunk(file: SHA256Digest, number: UInt64, bytes: [UInt8], upload: Upload? = nil)
+    /// Writes a good replica's content of a stored file over that of all replicas. Returns 0 if the
+    /// file is gone.
+    case repairFile(FilePart, content: [UInt8])
     /// Erases one batch of the archived cases whose retention period has ended. Sent by the
     /// coordinator.
     case erasePage(epoch: Epoch, closedBefore: Timestamp, limit: UInt32)
@@ -147,6 +197,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .refuseMail: 17
         case .raiseVersion: 18
         case .putChunk: 19
+        case .repairFile: 27
         case .erasePage: 21
         case .markSeen: 24
         case .onProfile: 130
@@ -263,6 +314,11 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(19, since: end)
+        case .repairFile(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(27, since: end)
         case .erasePage(let value1, let value2, let value3):
             let end = writer.count
             writer.plain(3, value3)
@@ -381,6 +437,11 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .putChunk(file: try reader.plain(1), number: try reader.plain(2), bytes: try reader.plain(3), upload: try reader.optional(4))
             try reader.leave(outer)
             try reader.advance()
+        case 27:
+            let outer = try reader.enter()
+            self = .repairFile(try reader.plain(1), content: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         case 21:
             let outer = try reader.enter()
             self = .erasePage(epoch: try reader.plain(1), closedBefore: try reader.plain(2), limit: try reader.plain(3))
@@ -429,6 +490,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
         case (.putChunk(let left1, let left2, let left3, let left4), .putChunk(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
+        case (.repairFile(let left1, let left2), .repairFile(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.erasePage(let left1, let left2, let left3), .erasePage(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.markSeen(let left1, let left2), .markSeen(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.onProfile(let left1, let left2), .onProfile(let right1, let right2)): return left1 == right1 && left2 == right2

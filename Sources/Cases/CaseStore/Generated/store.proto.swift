@@ -1195,3 +1195,34 @@ package struct AuditAction: Hashable, Sendable, ProtoMessage {
         self.action = try reader.plain(7)
     }
 }
+
+/// A stored file whose content does not match its digest.
+package struct DamagedFile: Hashable, Sendable, ProtoMessage {
+    package var part: FilePart
+    /// Words for the operator, with the file's name and its case.
+    package var name: String
+
+    package init(
+        part: FilePart,
+        name: String = ""
+    ) {
+        self.part = part
+        self.name = name
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.name)
+        writer.plain(1, self.part)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.part = try reader.plain(1)
+        self.name = try reader.plain(2)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.part == right.part else { return false }
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        return true
+    }
+}

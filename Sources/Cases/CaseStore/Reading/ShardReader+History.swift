@@ -42,24 +42,28 @@ extension ShardReader {
         return Array(found.prefix(Self.page(limit)))
     }
 
-    /// Returns an entry's raw message. Nil if there is none, it was erased, or it is staff-only and
-    /// `includeStaff` is false.
+    /// Returns an entry's raw message. Nil if there is none, it was erased or is damaged, or it is
+    /// staff-only and `includeStaff` is false.
     package func raw(
         of id: CaseID,
         entry number: UInt64,
         includeStaff: Bool
     ) throws(StoreError) -> [UInt8]? {
-        guard number > 0 else { return nil }
-        let page = try entries(of: id, after: number - 1, limit: 1, includeStaff: includeStaff)
-        guard let entry = page.first, entry.number == number, let digest = entry.rawDigest else {
-            return nil
-        }
-        return try raw(digest, of: id)
+        try original(of: id, entry: number, includeStaff: includeStaff).bytes
     }
 
-    private func raw(_ digest: SHA256Digest, of id: CaseID) throws(StoreError) -> [UInt8]? {
-        let select = "SELECT message FROM raw WHERE case_id = ? AND digest = ?"
-        return try sql.first(select, id, digest.bytes) { $0.bytes(0) }
+    /// Reads an entry's raw message as `raw` does, but tells a damaged one from a missing one.
+    package func original(
+        of id: CaseID,
+        entry number: UInt64,
+        includeStaff: Bool
+    ) throws(StoreError) -> FileContent {
+        guard number > 0 else { return .missing }
+        let page = try entries(of: id, after: number - 1, limit: 1, includeStaff: includeStaff)
+        guard let entry = page.first, entry.number == number, let digest = entry.rawDigest else {
+            return .missing
+        }
+        return try content(of: .original(caseID: id, digest: digest))
     }
 
     /// A case's audit entries from version 1.
@@ -111,7 +115,7 @@ extension ShardReader {
             guard let last = page.last else { return nil }
             for entry in page {
                 guard let digest = entry.rawDigest else { continue }
-                if try raw(digest, of: id).map({ SHA256Digest(hashing: $0) }) != digest {
+                if try content(of: .original(caseID: id, digest: digest)).bytes == nil {
                     return entry.version
                 }
             }

@@ -8,7 +8,7 @@ import ReplicaStore
 enum ShardSchema {
     /// "CaSh" in ASCII.
     static let applicationID: Int64 = 0x4361_5368
-    static let version: Int64 = 10
+    static let version: Int64 = 11
 
     static let format = FileFormat(applicationID: applicationID, version: version, schema: sql)
 
@@ -178,7 +178,7 @@ enum ShardSchema {
         CREATE INDEX cases_of_queue ON cases (queue, team, id)
             WHERE status BETWEEN 1 AND 7 OR status = 10 AND requester <> '';
         CREATE TABLE chunks (
-            file BLOB NOT NULL, number INTEGER NOT NULL, bytes BLOB NOT NULL,
+            file BLOB NOT NULL, number INTEGER NOT NULL, digest BLOB NOT NULL, bytes BLOB NOT NULL,
             UNIQUE (file, number)
         );
         CREATE TABLE file_uses (

@@ -57,3 +57,30 @@ struct ReplicaChecksum {
         block = ByteWriter(reserving: Self.blockBytes)
     }
 }
+
+/// A store's applied index and its checksum, from one snapshot.
+package typealias IndexedChecksum = (index: LogIndex, checksum: SHA256Digest?)
+
+extension ShardStore {
+    /// Computes the checksum, unless the store is at another applied index than `wanted`.
+    package func checksum(at wanted: LogIndex?) throws(StoreError) -> IndexedChecksum {
+        try file.read(ageMax: file.configuration.snapshotAgeMax) {
+            db throws(StoreError) -> IndexedChecksum in
+            let index = try ShardReader(db: db).state().appliedIndex
+            guard wanted == nil || wanted == index else { return (index, nil) }
+            return (index, try ReplicaChecksum.compute(db, tables: ShardSchema.tables))
+        }
+    }
+}
+
+extension SystemStore {
+    /// Computes the checksum, unless the store is at another applied index than `wanted`.
+    package func checksum(at wanted: LogIndex?) throws(StoreError) -> IndexedChecksum {
+        try file.read(ageMax: file.configuration.snapshotAgeMax) {
+            db throws(StoreError) -> IndexedChecksum in
+            let index = try Self.loadState(db).appliedIndex
+            guard wanted == nil || wanted == index else { return (index, nil) }
+            return (index, try ReplicaChecksum.compute(db, tables: Self.tables))
+        }
+    }
+}

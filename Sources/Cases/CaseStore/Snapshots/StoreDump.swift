@@ -48,7 +48,8 @@ extension StoreDump {
                 }
             }
             if try db.tableExists(Self.chunks) {
-                chunkKeys = try Self.blocks(of: Self.chunks, columns: "file, number, x''", db, save)
+                let columns = "file, number, digest, x''"
+                chunkKeys = try Self.blocks(of: Self.chunks, columns: columns, db, save)
             }
         }
         try queue.close()

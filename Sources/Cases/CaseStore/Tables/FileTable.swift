@@ -38,8 +38,28 @@ struct FileTable {
         of file: SHA256Digest,
         at time: Timestamp
     ) throws(StoreError) {
-        try sql.run("INSERT OR IGNORE INTO chunks VALUES (?, ?, ?)", file.bytes, number, bytes)
+        // A file that is sent again replaces the stored one, which may be damaged.
+        let insert = """
+            INSERT INTO chunks VALUES (?1, ?2, ?3, ?4) ON CONFLICT (file, number)
+            DO UPDATE SET digest = ?3, bytes = ?4 WHERE digest <> ?3 OR bytes <> ?4
+            """
+        let digest = FilePart.digest(ofChunk: bytes, number, of: file)
+        try sql.run(insert, file.bytes, number, digest.bytes, bytes)
         try sql.run("INSERT OR REPLACE INTO file_uses VALUES (0, ?, ?)", file.bytes, time)
+    }
+
+    /// Overwrites a chunk or an original message. Returns false if the shard has no such part.
+    func repair(_ part: FilePart, with content: [UInt8]) throws(StoreError) -> Bool {
+        switch part {
+        case .chunk(let file, let number):
+            let update = "UPDATE chunks SET digest = ?, bytes = ? WHERE file = ? AND number = ?"
+            let digest = FilePart.digest(ofChunk: content, number, of: file)
+            try sql.run(update, digest.bytes, content, file.bytes, number)
+        case .original(let id, let digest):
+            let update = "UPDATE raw SET message = ? WHERE case_id = ? AND digest = ?"
+            try sql.run(update, content, id, digest.bytes)
+        }
+        return sql.db.changesCount > 0
     }
 
     func isComplete(_ file: Attachment) throws(StoreError) -> Bool {
@@ -94,14 +114,5 @@ struct FileTable {
             "DELETE FROM file_uses WHERE (case_id, file) IN (SELECT case_id, file \(uses))",
             with: values
         )
-    }
-}
-
-extension ShardReader {
-    /// A chunk of a stored file; nil if there is none. The caller must have checked that the user
-    /// may see the file.
-    package func chunk(_ number: UInt64, of file: SHA256Digest) throws(StoreError) -> [UInt8]? {
-        let select = "SELECT bytes FROM chunks WHERE file = ? AND number = ?"
-        return try sql.first(select, file.bytes, number) { $0.bytes(0) }
     }
 }

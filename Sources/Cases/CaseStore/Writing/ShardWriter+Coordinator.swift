@@ -26,6 +26,11 @@ extension ShardWriter {
             try files.put(bytes, as: number, of: file, at: memory.state.shardTime)
             try files.expire(at: memory.state.shardTime, limit: 1)
             return try answer(count: 1, more: false)
+        case .repairFile(let part, let content):
+            let isStored = try files.repair(part, with: content)
+            // An erasure came first, so this entry has brought erased content back into the log.
+            if !isStored { memory.state.erasedIndex = memory.state.appliedIndex }
+            return try answer(count: isStored ? 1 : 0, more: false)
         case .beginNight(let epoch, let night, let boundary):
             guard admit(epoch) else { return .refused(.staleEpoch) }
             try files.expire(at: memory.state.shardTime, limit: StoreLimits.uploadsExpiredMax)

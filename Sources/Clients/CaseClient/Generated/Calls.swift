@@ -1291,6 +1291,19 @@ extension CaseClient {
             try await client.read(ClusterMethods.checksums, .with { $0.shards = shards }, options).shards
         }
 
+        /// Repairs damaged files from other replicas, and compares the replicas of every group. Poll with
+        /// `watch_only` until `running` is false. Needs admin.
+        /// - Parameters:
+        ///   - watchOnly: Returns the state without starting a run.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func verifyReplicas(
+            watchOnly: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> VerifyReplicasResponse {
+            try await client.write(ClusterMethods.verifyReplicas, .with { $0.watchOnly = watchOnly }, options)
+        }
+
         /// Drains a node before maintenance, or ends its drain. A drained node transfers its Raft
         /// leaderships to other nodes and reports that it is not ready. The call is refused if the other
         /// nodes have no quorum without this node. Idempotent: repeat the call until `groups_needing` is

@@ -64,6 +64,7 @@ extension Language {
         case .nightIncomplete, .nightRunning, .unfitChange, .wrongNight:
             self("The cluster can't do that right now.")
         case .damaged, .misconfigured: self("Something went wrong. Please tell an admin.")
+        case .fileDamaged: self("This file is damaged and can't be downloaded.")
         case .diskFull, .storage:
             self("Nothing can be saved right now. Your text is kept here. Please tell an admin.")
         case .attachmentCapacityExceeded:

@@ -40,6 +40,7 @@ enum ProblemBanner {
         case .embeddings: t("Articles are suggested without it until it works again.")
         case .languageModel: t("Drafts and summaries are unavailable until it works again.")
         case .webhook: t("Its events wait, and are sent once it works again.")
+        case .damagedData: t("You can keep working, but an admin should repair it today.")
         case nil: t("Please tell an admin.")
         }
     }
@@ -54,7 +55,7 @@ enum ProblemBanner {
         case .backup: SettingsSection.backup.path
         case .queueWithoutAgents: SettingsSection.people.path
         case .embeddings, .languageModel: SettingsSection.models.path
-        case .disk, .certificate, .nodeDown, .searchIndex, nil: nil
+        case .damagedData, .disk, .certificate, .nodeDown, .searchIndex, nil: nil
         }
     }
 }

@@ -125,7 +125,7 @@ struct BackupCommand: AsyncParsableCommand {
     struct Verify: AsyncParsableCommand {
         static let configuration = CommandConfiguration(
             abstract:
-                "Run a drill: restore the backup on the coordinator's disk, and verify every case.",
+                "Run a drill: restore the backup on the coordinator's disk, and verify every case and file.",
             discussion:
                 "The drill reads the whole backup names each damaged or missing object, and repairs it from its spare. It also runs by itself once a week. The command exits with 65 if the drill finds anything."
         )
@@ -241,6 +241,7 @@ extension BackupStatus {
         if damagedBeforeMs > 0 {
             lines.add("DAMAGED", "some times before \(Times.utc(damagedBeforeMs))")
         }
+        for file in lostFiles { lines.add("NOT SAVED", file) }
         lines.add("drill", drillText)
         if !drill.completed.isEmpty { lines.add("added by it", drill.completed) }
         if verifiedAtMs != drill.finishedAt.rawValue {

@@ -9,7 +9,8 @@ struct ClusterCommand: AsyncParsableCommand {
         commandName: "cluster",
         abstract: "The state of the cluster.",
         subcommands: [
-            Status.self, TopCommand.self, Nights.self, UpgradeCommand.self, OpenCommand.self,
+            Status.self, TopCommand.self, Nights.self, Verify.self, UpgradeCommand.self,
+            OpenCommand.self,
         ]
     )
 
@@ -75,6 +76,39 @@ struct ClusterCommand: AsyncParsableCommand {
             try await Session.run(global) { session in
                 let status = try await session.client.cluster.status()
                 try session.show(status.json, status.text)
+            }
+        }
+    }
+
+    struct Verify: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "verify",
+            abstract: "Repair damaged files from other nodes, and compare the replicas.",
+            discussion:
+                "Every node reads all its data. The comparison also runs by itself each night. The command exits with 65 if damage remains, and with 69 if a replica could not be compared."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            var result = try await session.client.cluster.verifyReplicas()
+            while result.running {
+                try await Task.sleep(for: Session.pollInterval)
+                result = try await session.client.cluster.verifyReplicas(watchOnly: true)
+            }
+            var lines = FieldLines()
+            lines.add("repaired", "\(result.repaired) parts of files")
+            for problem in result.problems {
+                lines.add("PROBLEM", "\(problem.summary): \(problem.reason)")
+            }
+            lines.add("NOT COMPARED", result.incomplete.joined(separator: ", "))
+            if result.problems.isEmpty, result.incomplete.isEmpty {
+                lines.add("replicas", "all are equal, and every file matches its digest")
+            }
+            try session.show(result.json, lines.text)
+            guard result.problems.isEmpty else { throw Failure(.badInput, "data is damaged") }
+            guard result.incomplete.isEmpty else {
+                throw Failure(.unavailable, "some replicas are down, behind or busy: try again")
             }
         }
     }

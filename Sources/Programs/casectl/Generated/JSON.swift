@@ -1079,11 +1079,22 @@ extension BackupStatus: JSONConvertible {
             "gap_from": Times.json(gapFromMs),
             "gap_until": Times.json(gapUntilMs),
             "damaged_before": Times.json(damagedBeforeMs),
+            "lost_files": lostFiles,
             "verified_at": Times.json(verifiedAtMs),
             "drill_running": isDrilling,
             "drill_cases": drill.cases,
             "drill_problem": JSONValue.optional(drill.problem),
             "drill_completed": JSONValue.optional(drill.completed)
+        ]
+    }
+}
+
+extension VerifyReplicasResponse: JSONConvertible {
+    var json: JSONValue {
+        [
+            "repaired": repaired,
+            "problems": problems,
+            "incomplete": incomplete
         ]
     }
 }

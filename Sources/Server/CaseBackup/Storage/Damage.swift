@@ -20,6 +20,12 @@ package struct Damage: Error, CustomStringConvertible {
     }
 }
 
+/// A backup has stored files that do not match their digests. Unlike after `Damage`, a new copy would
+/// not help, and older ones may have the files intact.
+package struct DamagedFiles: Error, CustomStringConvertible {
+    package let description: String
+}
+
 /// Collects damage from several threads, for a report.
 package final class Findings: Sendable {
     /// The number of objects that a report names.

@@ -31,6 +31,7 @@ struct MetricSources: Sendable {
         let groups = try await context.groupStatistics()
         addNode(to: &page)
         addBackup(to: &page)
+        addDamage(to: &page)
         addReplication(of: groups, to: &page)
         addStorage(of: groups, to: &page)
         addCases(in: groups, to: &page)
@@ -106,6 +107,24 @@ struct MetricSources: Sendable {
             "casecluster_restored_not_open",
             "1 while a restored cluster sends no mail and fires no timer; else 0.",
             state.isOnHold ? 1 : 0
+        )
+    }
+
+    private func addDamage(to page: inout MetricPage) {
+        let state = context.system.machine.state
+        let damage = state.damage
+        let nodes = Series([NodeID.none] + state.activeMembers.map(\.id), by: "damaged_node") {
+            [$0 == NodeID.none ? "unknown" : "\($0)"]
+        }
+        page.gauge(
+            "casecluster_replicas_damaged",
+            "Replicas on that node with a damaged file, or with rows that differ from the others'.",
+            nodes
+        ) { node in damage.count { $0.node == node } }
+        page.gauge(
+            "casecluster_groups_not_compared",
+            "Groups of which a replica was down, behind or too busy in the last comparison.",
+            state.verification.last.incomplete.count
         )
     }
 

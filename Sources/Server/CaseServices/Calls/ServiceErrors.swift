@@ -39,6 +39,15 @@ extension WireError {
         message: "the node can't read its store: try another node"
     )
 
+    /// A stored file does not match its digest. A client gets this only if no replica could help.
+    static let fileDamaged = WireError(
+        code: Code.dataLoss,
+        kind: .fileDamaged,
+        message: "this file is damaged, and no node that responds has a good copy"
+    )
+
+    var isFileDamaged: Bool { detail.kind == ErrorKind.fileDamaged.rawValue }
+
     /// The caller is no longer waiting for the response.
     static let cancelled = WireError(
         code: RPCStatusCode.cancelled.rawValue,

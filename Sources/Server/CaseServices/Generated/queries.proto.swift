@@ -34,7 +34,8 @@ enum ShardQuestion {
         22: CountHeld.self,
         95: PassHint.self,
         110: ReadCreation.self,
-        140: ReadChunk.self,
+        140: ReadFilePart.self,
+        141: CheckReplica.self,
         130: ReadCustomer.self,
         131: ReadProfile.self,
         132: FindProfiles.self,
@@ -73,7 +74,8 @@ extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
 extension PassHint { static let fieldNumber: UInt64 = 95 }
 extension ReadCreation { static let fieldNumber: UInt64 = 110 }
-extension ReadChunk { static let fieldNumber: UInt64 = 140 }
+extension ReadFilePart { static let fieldNumber: UInt64 = 140 }
+extension CheckReplica { static let fieldNumber: UInt64 = 141 }
 extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
 extension ReadProfile { static let fieldNumber: UInt64 = 131 }
 extension FindProfiles { static let fieldNumber: UInt64 = 132 }
@@ -606,27 +608,92 @@ package struct ReadRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// Reads one chunk of a stored file, to copy it to the shard of a merge's target.
-package struct ReadChunk: Hashable, Sendable, ProtoMessage {
-    package var file: SHA256Digest
-    package var number: UInt64
+/// Reads a part of a stored file, to repair another replica, or for the shard of a merge's target.
+package struct ReadFilePart: Hashable, Sendable, ProtoMessage {
+    package var part: FilePart
 
     package init(
-        file: SHA256Digest,
-        number: UInt64 = 0
+        _ part: FilePart
     ) {
-        self.file = file
-        self.number = number
+        self.part = part
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.number)
-        writer.plain(1, self.file)
+        writer.plain(1, self.part)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.file = try reader.plain(1)
-        self.number = try reader.plain(2)
+        self.part = try reader.plain(1)
+    }
+}
+
+/// Checks the responding node's own replica of a group, which may be the system group.
+package struct CheckReplica: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        /// The replica's applied index.
+        package var index: LogIndex
+        /// Nil if the replica is at another index, or can't be read.
+        package var checksum: SHA256Digest?
+        package var files: [DamagedFile]
+        /// The error, if the store is too damaged to be read.
+        package var failure: String
+
+        package init(
+            index: LogIndex = .zero,
+            checksum: SHA256Digest? = nil,
+            files: [DamagedFile] = [],
+            failure: String = ""
+        ) {
+            self.index = index
+            self.checksum = checksum
+            self.files = files
+            self.failure = failure
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(4, self.failure)
+            writer.repeated(3, self.files)
+            writer.optional(2, self.checksum)
+            writer.plain(1, self.index)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.index = try reader.plain(1)
+            self.checksum = try reader.optional(2)
+            self.files = try reader.repeated(3)
+            self.failure = try reader.plain(4)
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.index == right.index else { return false }
+            guard left.checksum == right.checksum else { return false }
+            guard left.files == right.files else { return false }
+            guard left.failure.hasSameBytes(as: right.failure) else { return false }
+            return true
+        }
+    }
+
+    package var group: UInt32
+    /// Only a replica at exactly this applied index is read, so 0 asks for the index alone. Nil accepts
+    /// any index.
+    package var index: LogIndex?
+
+    package init(
+        group: UInt32 = 0,
+        index: LogIndex? = nil
+    ) {
+        self.group = group
+        self.index = index
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(2, self.index)
+        writer.plain(1, self.group)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.group = try reader.plain(1)
+        self.index = try reader.optional(2)
     }
 }
 

@@ -259,3 +259,10 @@ func newCase(
         )
     )
 }
+
+extension ShardReader {
+    /// Returns a chunk of a stored file, or nil unless it is there and intact.
+    func chunk(_ number: UInt64, of file: SHA256Digest) throws(StoreError) -> [UInt8]? {
+        try content(of: .chunk(file: file, number: number)).bytes
+    }
+}

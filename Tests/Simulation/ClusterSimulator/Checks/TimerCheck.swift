@@ -358,7 +358,7 @@ extension ShardCommand {
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
             .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
-            .markSeen, .readMention, .onProfile, .eraseProfile:
+            .repairFile, .markSeen, .readMention, .onProfile, .eraseProfile:
             nil
         }
     }

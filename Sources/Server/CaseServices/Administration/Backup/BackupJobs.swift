@@ -34,6 +34,7 @@ package final class BackupJobs: Sendable {
     }
 
     private let accounts: MailAccounts
+    private let files: FileRepairs
     let rescue: RescueKeeper
     private let backlog = Backlog()
     private let scratchPath: String
@@ -47,10 +48,16 @@ package final class BackupJobs: Sendable {
 
     /// Create this object before the shards start. Otherwise they could discard log entries that
     /// were not yet backed up when the node crashed.
-    init(accounts: MailAccounts, scratchPath: String, rescue: RescueStorage, log: RateLimitedLogger)
-    {
+    init(
+        accounts: MailAccounts,
+        files: FileRepairs,
+        scratchPath: String,
+        rescue: RescueStorage,
+        log: RateLimitedLogger
+    ) {
         self.rescue = RescueKeeper(accounts: accounts, storage: rescue)
         (self.accounts, self.scratchPath, self.log) = (accounts, scratchPath, log)
+        self.files = files
         keepUnshipped()
     }
 
@@ -205,6 +212,8 @@ package final class BackupJobs: Sendable {
             var failure: (any Error)?
             for replica in due where isWanted(shipper) && !Task.isCancelled {
                 do {
+                    // A file without a good copy is saved as it is, and fails the drill.
+                    if let shard = replica.group.shard { try await files.check(shard) }
                     try await onThread { [self] in
                         try Scratch.with(scratchPath + "/copy") {
                             try shipper.copy(replica, scratch: $0) { isWanted(shipper) }
@@ -249,7 +258,9 @@ package final class BackupJobs: Sendable {
             } catch {
                 (drill.finishedAt, drill.problem) = (context.clock.now(), "\(error)")
                 drill.foundDamage = error is Damage
-                log.notice("backup restore drill failed", metadata: ["reason": "\(error)"])
+                // The names of files are customers' data, which stays out of the log.
+                let reason = error is DamagedFiles ? "a stored file is damaged" : "\(error)"
+                log.notice("backup restore drill failed", metadata: ["reason": "\(reason)"])
             }
             if drill.finishedAt > .zero {
                 drill.completed = run.completed.take().joined(separator: "; ")

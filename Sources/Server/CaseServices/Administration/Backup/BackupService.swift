@@ -42,6 +42,7 @@ struct BackupService: Sendable {
         var status = BackupStatus(record)
         status.target = record.plan.target
         status.encrypted = !record.plan.key.isEmpty
+        status.lostFiles = Set(state.damage.filter(\.isLostFile).map(\.reason)).sorted()
         status.keep = record.plan.keep.milliseconds
         status.requestedAtMs = record.plan.requestedAt.rawValue
         status.groups = UInt32(state.shardCount + 1)

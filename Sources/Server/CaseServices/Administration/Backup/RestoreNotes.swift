@@ -15,7 +15,7 @@ package enum RestoreNotes {
         in shard: ShardReader,
         _ state: SystemState
     ) throws(StoreError) -> ShardCommand? {
-        guard let name = try lostName(of: digest, in: id, shard) else { return nil }
+        guard let name = try shard.name(ofFile: digest, in: id) else { return nil }
         let status = try shard.record(id)?.status
         let t = state.language(preferring: nil)
         let text = t(
@@ -32,21 +32,6 @@ package enum RestoreNotes {
             state
         )
         return .onCase(command, scope)
-    }
-
-    private static func lostName(
-        of digest: [UInt8],
-        in id: CaseID,
-        _ shard: ShardReader
-    ) throws(StoreError) -> String? {
-        var after: UInt64 = 0
-        while true {
-            let page = try shard.entries(of: id, after: after, limit: .max, includeStaff: true)
-            let files = page.flatMap { $0.event.interaction?.attachments ?? [] }
-            if let file = files.first(where: { $0.sha256.bytes == digest }) { return file.fileName }
-            guard let last = page.last else { return nil }
-            after = last.number
-        }
     }
 
     static func readAgain(

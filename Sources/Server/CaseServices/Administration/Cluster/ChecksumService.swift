@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseModel
 import CaseRuntime
+import CaseStore
 import NIOPosix
 import Primitives
 import RPC
@@ -9,10 +10,6 @@ import RPCServer
 /// Implements `casecluster.v1.Cluster/Checksums` for this node's own replicas, without contacting
 /// other nodes.
 struct ChecksumService: Sendable {
-    /// The maximum number of attempts to checksum a shard without a concurrent write. After that,
-    /// the last result is used.
-    static let triesMax = 3
-
     let context: ServiceContext
 
     func register(in router: inout RPCRouter) {
@@ -47,20 +44,11 @@ struct ChecksumService: Sendable {
             guard state == .active else { return reply.fail(RPCStatus(WireError(.stopping))) }
             do {
                 let found = try shards.map { shard in
-                    // Retry if an entry was applied during the read, so that the checksum matches
-                    // the applied index.
-                    var applied: LogIndex
-                    var digest: SHA256Digest
-                    var tries = 0
-                    repeat {
-                        applied = shard.applied.index
-                        digest = try shard.replicaChecksum()
-                        tries += 1
-                    } while shard.applied.index != applied && tries < Self.triesMax
+                    let (applied, digest) = try shard.store.checksum(at: nil)
                     return ShardChecksum.with {
                         $0.shard = UInt32(shard.shard.rawValue)
                         $0.appliedIndex = applied.rawValue
-                        $0.checksum = .init(digest.bytes)
+                        $0.checksum = digest?.bytes ?? []
                     }
                 }
                 reply.complete(

@@ -1,4 +1,5 @@
 import CaseAPI
+import CaseDirectory
 import CaseRuntime
 import CaseStore
 import NIOCore
@@ -22,6 +23,64 @@ extension ServiceContext {
         of shard: GroupRoute<ShardMachine>,
         _ consistency: ReadConsistency = .linearizable,
         for call: RPCContext? = nil,
+        _ reply: @escaping @Sendable (Result<Query.Answer, WireError>) -> Void
+    ) {
+        guard Query.readsFile else { return queryOne(query, of: shard, consistency, call, reply) }
+        queryOne(query, of: shard, consistency, call) { [self] result in
+            guard case .failure(let error) = result, error.isFileDamaged else {
+                return reply(result)
+            }
+            detached(reply) { [self] in try await queryGoodCopy(query, of: shard) }
+        }
+    }
+
+    /// Asks a shard's replicas in turn, until one has an intact copy of the query's file.
+    /// - Throws: `WireError.fileDamaged` if none has.
+    func queryGoodCopy<Query: ShardQuery>(
+        _ query: Query,
+        of shard: GroupRoute<ShardMachine>
+    ) async throws -> Query.Answer {
+        let holders = system.machine.state.holders(of: shard.group)
+        for holder in holders.filter(isAlive) {
+            do {
+                return try await ask(query, of: shard, at: holder, within: Self.askMilliseconds)
+            } catch let error as WireError
+                where error.isFileDamaged || error.code == WireError.Code.unavailable
+            {
+                continue
+            }
+        }
+        throw WireError.fileDamaged
+    }
+
+    /// Runs a query on the replica of one node, which may be this one. A cancelled task does not wait
+    /// for the answer.
+    func ask<Query: ShardQuery>(
+        _ query: Query,
+        of shard: GroupRoute<ShardMachine>,
+        at holder: NodeID,
+        within milliseconds: Int64
+    ) async throws -> Query.Answer {
+        let (results, sink) = AsyncStream<Result<[UInt8], ReplicaFailure>>.makeStream()
+        if holder == node {
+            try answer(query.question, of: shard.shard) { sink.yield($0) }
+        } else {
+            let time = TimeAmount.milliseconds(milliseconds)
+            shard.peers.read(query.question, group: shard.group, at: holder, within: time) {
+                sink.yield($0)
+            }
+        }
+        for await result in results {
+            return try Query.answer(in: result.mapError { wireError($0) }.get())
+        }
+        throw CancellationError()
+    }
+
+    private func queryOne<Query: ShardQuery>(
+        _ query: Query,
+        of shard: GroupRoute<ShardMachine>,
+        _ consistency: ReadConsistency,
+        _ call: RPCContext?,
         _ reply: @escaping @Sendable (Result<Query.Answer, WireError>) -> Void
     ) {
         if let error = system.machine.state.versionError(of: query) {
@@ -101,6 +160,7 @@ extension ServiceContext {
             hints.receive(hint)
             return reply(.success([]))
         }
+        if let check = query.query as? CheckReplica { return answer(check, reply) }
         guard Int(shard.rawValue) < shards.count else {
             return reply(.failure(.notLeader(leader: nil)))
         }
@@ -110,6 +170,9 @@ extension ServiceContext {
             // Report any failure as `notLeader`, so that the sender tries another replica.
             guard failure == nil else { return reply(.failure(.notLeader(leader: nil))) }
             readStore(route, for: nil, query.read) { result in
+                if case .failure(let error) = result, error.isFileDamaged {
+                    return reply(.success(error.queryResponse))
+                }
                 reply(result.mapError { _ in .notLeader(leader: nil) })
             }
         }
@@ -157,6 +220,9 @@ extension ServiceContext {
                 )
             } catch let error as WireError {
                 reply(.failure(error))
+            } catch is FileDamage {
+                suspectShards.noteDamagedRead(of: shard.shard)
+                reply(.failure(.fileDamaged))
             } catch {
                 reply(.failure(.storage))
             }

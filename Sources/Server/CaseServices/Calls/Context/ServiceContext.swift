@@ -37,6 +37,7 @@ package final class ServiceContext: Sendable {
     let articleIndex = ArticleIndex()
     let articleVectors = ArticleVectors()
     let nodeProblems = NodeProblems()
+    let suspectShards = SuspectShards()
     /// Encrypts what grants no right: positions, and the keys of drafts. Its key never changes.
     let seal: TokenSeal
     /// Encrypts a ``SealedToken``. Its key follows the directory's token key.

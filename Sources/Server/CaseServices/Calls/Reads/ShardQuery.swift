@@ -14,6 +14,9 @@ protocol ShardQuery: ProtoMessage, Sendable {
     /// The protobuf field number of this query in the `ShardQuestion` message.
     static var fieldNumber: UInt64 { get }
 
+    /// True if `read` may throw `FileDamage`, after which the other replicas are asked.
+    static var readsFile: Bool { get }
+
     /// Runs the query on a reader thread. Must not wait for other work.
     func read(_ shard: ShardReader) throws -> Answer
 
@@ -30,7 +33,30 @@ protocol ShardQuery: ProtoMessage, Sendable {
 /// The field numbers of a query's response message.
 private let (failureField, answerField): (UInt64, UInt64) = (1, 2)
 
+extension WireError {
+    /// This error as the response to another node's query.
+    var queryResponse: [UInt8] {
+        var writer = ProtoWriter()
+        writer.put(failureField, QueryFailure(code: code, message: message, detail: detail))
+        return writer.bytes
+    }
+}
+
+/// The file that a query reads is damaged on this replica.
+struct FileDamage: Error {}
+
+extension FileContent {
+    /// Returns the bytes, or nil if the shard has no such file.
+    /// - Throws: `FileDamage`.
+    func checked() throws -> [UInt8]? {
+        guard self != .damaged else { throw FileDamage() }
+        return bytes
+    }
+}
+
 extension ShardQuery {
+    static var readsFile: Bool { false }
+
     func read(fromMemoryOf store: ShardStore, through index: LogIndex) -> Answer? { nil }
 
     static func write(_ answer: some ProtoValue, to writer: inout ProtoWriter) {
@@ -66,10 +92,7 @@ extension ShardQuery {
         do {
             Self.write(try read(shard), to: &writer)
         } catch let error as WireError {
-            writer.put(
-                failureField,
-                QueryFailure(code: error.code, message: error.message, detail: error.detail)
-            )
+            return error.queryResponse
         }
         return writer.bytes
     }

@@ -58,6 +58,8 @@ package struct WireError: Error, Sendable {
         /// The cluster can't serve the request right now. The caller should retry with the same
         /// idempotency key.
         package static let unavailable = 14
+        /// The stored data is damaged.
+        package static let dataLoss = 15
         /// The token is missing or invalid.
         package static let unauthenticated = 16
     }

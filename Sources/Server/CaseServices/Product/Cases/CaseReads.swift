@@ -240,13 +240,14 @@ extension GetRawMessage: CaseRead {
     typealias Answer = GetRawResponse
 
     static let method = CasesMethods.getRaw
+    static let readsFile = true
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetRawResponse {
-        let bytes = try shard.raw(
+        let bytes = try shard.original(
             of: record.id,
             entry: request.number,
             includeStaff: caller.role != .requester
-        )
+        ).checked()
         guard let bytes else {
             throw WireError(
                 code: WireError.Code.notFound,

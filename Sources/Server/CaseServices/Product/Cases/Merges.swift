@@ -166,7 +166,7 @@ extension ServiceContext {
         guard home.shard != shard.shard else { return }
         for file in files {
             for number in 0..<UInt64(file.chunkCount) {
-                let chunk = ReadChunk(file: file.sha256, number: number)
+                let chunk = ReadFilePart(.chunk(file: file.sha256, number: number))
                 guard let bytes = try await query(chunk, of: home)?.content else {
                     throw WireError.invalid("files", "one has expired: upload it again")
                 }
@@ -198,11 +198,5 @@ extension ServiceContext {
                 reply(.failure(error as? WireError ?? WireError(ReplicaFailure.outcomeUnknown)))
             }
         }
-    }
-}
-
-extension ReadChunk: ShardQuery {
-    func read(_ shard: ShardReader) throws -> StoredChunk? {
-        try shard.chunk(number, of: file).map { StoredChunk(content: $0) }
     }
 }

@@ -238,6 +238,7 @@ extension GetFile: CaseRead {
     typealias Answer = GetFileResponse
 
     static let method = CasesMethods.getFile
+    static let readsFile = true
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetFileResponse {
         let isStaff = caller.role != .requester
@@ -258,7 +259,8 @@ extension GetFile: CaseRead {
             !file.isRedacted, request.chunk < file.chunkCount
         else { throw missing }
         if case .replyScheduled = entry.event, caller.role == .aiAgent { throw missing }
-        guard let content = try shard.chunk(UInt64(request.chunk), of: file.sha256) else {
+        let part = FilePart.chunk(file: file.sha256, number: UInt64(request.chunk))
+        guard let content = try shard.content(of: part).checked() else {
             throw WireError(
                 code: missing.code,
                 kind: .notFound,
@@ -272,6 +274,14 @@ extension GetFile: CaseRead {
             $0.more = request.chunk + 1 < file.chunkCount
             if request.chunk == 0 { $0.viewableType = MailFile.viewableType(of: content) ?? "" }
         }
+    }
+}
+
+extension ReadFilePart: ShardQuery {
+    static let readsFile = true
+
+    func read(_ shard: ShardReader) throws -> StoredChunk? {
+        try shard.content(of: part).checked().map { StoredChunk(content: $0) }
     }
 }
 

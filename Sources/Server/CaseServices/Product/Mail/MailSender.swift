@@ -165,6 +165,10 @@ final class MailSender: ShardListener, MailTransport {
                 )
             } catch let error as WireError where error.code == WireError.Code.notFound {
                 outcome = .refused("one of its files was not kept")
+            } catch let error as WireError where error.isFileDamaged {
+                // A node that is down may have a good copy.
+                let pause = Self.pause(after: attempt)
+                outcome = .postponed("one of its files is damaged", pause: pause)
             } catch {
                 let pause = Self.pause(after: attempt)
                 outcome = .postponed("its text can't be read now", pause: pause)

@@ -1,0 +1,124 @@
+import CaseModel
+import Primitives
+import ReplicaStore
+
+/// The content of a part of a stored file, after a check of its digest.
+package enum FileContent: Hashable, Sendable {
+    case intact([UInt8])
+    /// This replica's bytes have changed. Another replica may have the right ones.
+    case damaged
+    case missing
+
+    /// The bytes, if they are intact.
+    package var bytes: [UInt8]? { if case .intact(let bytes) = self { bytes } else { nil } }
+}
+
+extension FilePart {
+    /// Returns the digest in a chunk's row. The file's own digest would not do, because a download
+    /// reads one chunk at a time. It also covers the row's key.
+    static func digest(
+        ofChunk bytes: [UInt8],
+        _ number: UInt64,
+        of file: SHA256Digest
+    ) -> SHA256Digest {
+        var input = file.bytes
+        withUnsafeBytes(of: number.bigEndian) { input.append(contentsOf: $0) }
+        input += SHA256Digest(hashing: bytes).bytes
+        return SHA256Digest(hashing: input)
+    }
+}
+
+/// Reads attachments and original messages. SQLite has no checksums, so every read checks a digest.
+extension ShardReader {
+    /// Reads a part of a stored file. The caller must have checked that the user may see the file.
+    package func content(of part: FilePart) throws(StoreError) -> FileContent {
+        let found: FileContent?
+        switch part {
+        case .chunk(let file, let number):
+            let select = "SELECT digest, bytes FROM chunks WHERE file = ? AND number = ?"
+            found = try sql.first(select, file.bytes, number) { row -> FileContent? in
+                let bytes = row.bytes(1)
+                let digest = FilePart.digest(ofChunk: bytes, number, of: file)
+                return digest.bytes == row.bytes(0) ? .intact(bytes) : .damaged
+            }
+        case .original(let id, let digest):
+            let select = "SELECT message FROM raw WHERE case_id = ? AND digest = ?"
+            found = try sql.first(select, id, digest.bytes) { row -> FileContent? in
+                let bytes = row.bytes(0)
+                return SHA256Digest(hashing: bytes) == digest ? .intact(bytes) : .damaged
+            }
+        }
+        return found ?? .missing
+    }
+
+    /// Returns the name under which a case has a file, or nil if it has no such attachment.
+    package func name(ofFile digest: [UInt8], in id: CaseID) throws(StoreError) -> String? {
+        var after: UInt64 = 0
+        while true {
+            let page = try entries(of: id, after: after, limit: .max, includeStaff: true)
+            let files = page.flatMap { $0.event.interaction?.attachments ?? [] }
+            if let file = files.first(where: { $0.sha256.bytes == digest }) { return file.fileName }
+            guard let last = page.last else { return nil }
+            after = last.number
+        }
+    }
+
+    fileprivate func damagedParts() throws(StoreError) -> [FilePart] {
+        var parts: [FilePart] = []
+        let chunks = try sql.statement("SELECT file, number, digest, bytes FROM chunks")
+        defer { chunks.reset() }
+        while parts.count < StoreLimits.damagedPartsMax, try chunks.step() {
+            let (file, number) = (try Self.digest(chunks.bytes(0)), chunks.bits(1))
+            let digest = FilePart.digest(ofChunk: chunks.bytes(3), number, of: file)
+            if digest.bytes != chunks.bytes(2) { parts.append(.chunk(file: file, number: number)) }
+        }
+        let originals = try sql.statement("SELECT case_id, digest, message FROM raw")
+        defer { originals.reset() }
+        while parts.count < StoreLimits.damagedPartsMax, try originals.step() {
+            let digest = try Self.digest(originals.bytes(1))
+            guard SHA256Digest(hashing: originals.bytes(2)) != digest else { continue }
+            parts.append(.original(caseID: try originals.caseID(0), digest: digest))
+        }
+        return parts
+    }
+
+    private static func digest(_ bytes: [UInt8]) throws(StoreError) -> SHA256Digest {
+        guard let digest = SHA256Digest(bytes: bytes) else {
+            throw .corrupt(detail: "a file's digest has another length")
+        }
+        return digest
+    }
+
+    fileprivate func describe(_ part: FilePart) throws(StoreError) -> String {
+        switch part {
+        case .original(let id, _): return "an original message of case \(id)"
+        case .chunk(let file, _):
+            let select = "SELECT case_id FROM file_uses WHERE file = ? AND case_id <> 0 ORDER BY 1"
+            let cases = try sql.all(select, file.bytes) { try $0.caseID(0) }
+            guard let id = cases.first else { return "an upload that no case uses" }
+            let name = try self.name(ofFile: file.bytes, in: id) ?? "without a name"
+            let others = cases.count > 1 ? " (and of \(cases.count - 1) more)" : ""
+            return "the attachment \(name.prefix(StoreLimits.shownNameMax)) of case \(id)\(others)"
+        }
+    }
+}
+
+extension ShardStore {
+    /// Checks the digests of all attachments and original messages. Reads them all, in one snapshot.
+    /// - Returns: at most `StoreLimits.damagedPartsMax` parts.
+    package func damagedFiles() throws(StoreError) -> [DamagedFile] {
+        try file.read(ageMax: file.configuration.snapshotAgeMax) { db throws(StoreError) in
+            let reader = ShardReader(db: db)
+            var found: [DamagedFile] = []
+            for part in try reader.damagedParts() {
+                found.append(DamagedFile(part: part, name: try reader.describe(part)))
+            }
+            return found
+        }
+    }
+}
+
+extension [DamagedFile] {
+    /// The files' names in order, once for each file.
+    package var names: [String] { Set(map(\.name)).sorted() }
+}
