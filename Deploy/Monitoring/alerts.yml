@@ -120,6 +120,15 @@ groups:
           description: Enlarge it. The other nodes hold the same data, so check theirs too.
           runbook: Deploy/Guide/runbooks/full-disk.md
 
+      - alert: CaseClusterReplicaDamaged
+        expr: max by (job, damaged_node) (casecluster_replicas_damaged) > 0
+        for: 10s
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.damaged_node }} has a damaged file, or rows that differ from the other replicas."
+          description: Run casectl cluster verify, which repairs files. If the problem stays, replace that node before any other.
+          runbook: Deploy/Guide/runbooks/corrupted-file.md#damage-on-a-running-node
+
       - alert: CaseClusterDiskFull
         expr: max_over_time(casecluster_log_full[30s]) == 1
         for: 40s

@@ -225,6 +225,19 @@ def backup_damaged(rig, post, _):
     rig.refuses("is damaged", "admin", "backup", "verify")
 
 
+@raises("ReplicaDamaged")
+def bit_flipped(rig, post, node):
+    rig.create(text="Order 1000 is late")
+    until("the node has the case", lambda: sum(rig.row_counts(node, "cases")) == 2)
+    rig.stop(node)
+    for path in rig.work.glob(f"data-{node}/store/shard-????.sqlite"):
+        rig.run("sqlite3", path, "PRAGMA wal_checkpoint(TRUNCATE)")
+        path.write_bytes(path.read_bytes().replace(b"Order 1000", b"Order 9000"))
+    rig.restart(node)
+    rig.await_ready()
+    rig.refuses("its rows differ", "admin", "cluster", "verify")
+
+
 def set_up(rig, post):
     for node in NODES:
         rig.run("mount", "--mkdir", "-t", "tmpfs", "-o", "size=512m,mode=700", "disk", f"data-{node}")
