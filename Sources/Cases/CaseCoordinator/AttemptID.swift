@@ -15,7 +15,6 @@ package struct AttemptID: Hashable, Sendable {
         case ending
         case read
         case offer
-        case presence
     }
 
     /// The coordinator's epoch. Attempt numbers restart in each epoch.

@@ -82,14 +82,14 @@ package struct Coordinator: Sendable {
             case .notice: return notices.answered(attemptID.attempt, answer, &attempts)
             case .ending: return dispatcher.ended(attemptID.attempt, answer, &attempts)
             case .offer: return dispatcher.offered(attemptID.attempt, answer, &attempts)
-            case .nightRecord, .noticeRecord, .placement, .presence, .read: return []
+            case .nightRecord, .noticeRecord, .placement, .read: return []
             }
         case .proposalAnswered(let attemptID, let answer):
             switch attemptID.planner {
             case .nightRecord: nights.recorded(attemptID.attempt, answer)
             case .noticeRecord: notices.recorded(attemptID.attempt, answer)
             case .placement: placement.recorded(attemptID.attempt, answer)
-            case .sweep, .night, .notice, .ending, .offer, .presence, .read: break
+            case .sweep, .night, .notice, .ending, .offer, .read: break
             }
             return []
         case .dueAt(let shard, let time):

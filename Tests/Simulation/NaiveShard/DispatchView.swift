@@ -30,8 +30,7 @@ struct DispatchView {
             ringsUntil: record.ringsUntil
         )
         cases[item.id] = [.new, .escalated, .assigned, .open].contains(item.status) ? item : nil
-        let agent = audit.action == .decline ? audit.before?.owner : nil
-        (item.declinedBy, item.missedBy) = audit.role == .system ? (nil, agent) : (agent, nil)
+        item.declinedBy = audit.action == .decline ? audit.before?.owner : nil
         feed.append(audit.before != nil || audit.version == 1 ? item : nil)
     }
 

@@ -290,8 +290,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.takesCases }
         _modify { Box.makeUnique(&box); yield &box.value.takesCases }
     }
-    /// The person who last changed takes_cases. The value is "system" if the change was automatic,
-    /// because the agent missed a call or chat. Output only.
+    /// The person who last changed takes_cases. Output only.
     public var switchedBy: String {
         get { box.value.switchedBy }
         _modify { Box.makeUnique(&box); yield &box.value.switchedBy }

@@ -36,7 +36,7 @@ extension Dispatcher {
                     state,
                     isAvailable: { presence.state(of: $0, state, at: now) == .available },
                     load: load,
-                    hasOffer: hasOffer
+                    hasOffer: { mustAnswer($0, before: lane) || !reserved(with: $0).isEmpty }
                 ) { agent in line.allSatisfy { hasDeclined(agent, $0.id) } },
                 chats: lane.isChat ? UInt32(clamping: line.count) : 0
             )

@@ -5,11 +5,12 @@ import Primitives
 /// Chooses the agent for each waiting case.
 extension Dispatcher {
     /// Offers each waiting case, in order, to the least loaded eligible agent. An agent gets one
-    /// offer at a time, and none while a chat is ringing.
+    /// offer at a time.
     mutating func offers() -> [CoordinatorEffect] {
         guard knowsAll, !agents.isEmpty, waiting.count > 0 else { return [] }
         var free = agents.map { (agent: $0, load: load(of: $0.id)) }.filter {
-            $0.load < $0.agent.maximum && !hasOffer($0.agent.id) && isPresent($0.agent.id)
+            $0.load < $0.agent.maximum && reserved(with: $0.agent.id).isEmpty
+                && isPresent($0.agent.id)
         }
         guard !free.isEmpty else { return [] }
         // For each lane (a group of waiting cases with the same eligible agents), track the first
@@ -56,9 +57,16 @@ extension Dispatcher {
         return effects
     }
 
-    func hasOffer(_ agent: PrincipalID) -> Bool {
+    /// Returns true if the agent must answer a ringing chat before getting a case of this lane.
+    ///
+    /// A widget's chat holds up only other such chats. They come before all other cases, so a
+    /// stranger who keeps one ringing would otherwise stop every assignment.
+    func mustAnswer(_ agent: PrincipalID, before lane: DispatchLane) -> Bool {
         let theirs = inHand[TextKey(agent.rawValue)] ?? []
-        return theirs.contains { cases[$0]?.isRinging == true } || !reserved(with: agent).isEmpty
+        return theirs.contains { id in
+            guard let item = cases[id], item.isRinging else { return false }
+            return lane.isChat || item.ringsUntil == nil
+        }
     }
 
     /// Returns the first assignable case in the waiting list `lane`, and the chosen agent's index
@@ -68,7 +76,9 @@ extension Dispatcher {
         _ free: [(agent: DispatchAgent, load: Int)]
     ) -> (DispatchCase, Int)? {
         let fitting = free.indices.filter {
-            free[$0].load < lane.maximum(of: free[$0].agent) && lane.fits(free[$0].agent, state)
+            let (agent, load) = free[$0]
+            return load < lane.maximum(of: agent) && lane.fits(agent, state)
+                && !mustAnswer(agent.id, before: lane)
         }
         guard !fitting.isEmpty, let line = waiting[lane] else { return nil }
         let ripeBefore = lane.ripeBefore(now, state)
@@ -86,8 +96,8 @@ extension Dispatcher {
         return nil
     }
 
-    /// Returns true if the agent declined the case recently. After `declineTicks`, the agent may be
-    /// offered it again.
+    /// Returns true if the agent recently declined the case, or let its offer expire. After
+    /// `declineTicks`, the agent may be offered it again.
     func hasDeclined(_ agent: PrincipalID, _ id: CaseID) -> Bool {
         guard let tick = declines[id]?[TextKey(agent.rawValue)] else { return false }
         return tick + PlannerLimits.declineTicks > ticks

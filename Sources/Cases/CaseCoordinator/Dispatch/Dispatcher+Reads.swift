@@ -47,19 +47,7 @@ extension Dispatcher {
         _ = reads.finish(attempt)
         let position = Int(shard.rawValue)
         if shards[position].cursor == .start { forget(shard) }
-        var effects: [CoordinatorEffect] = []
-        for item in page.cases {
-            note(item)
-            if let agent = item.missedBy, state.presence(of: agent) == .available {
-                // An agent who misses a ringing chat is offered no more cases. Their status is also
-                // set to "away", so that this is visible.
-                agents.removeAll { $0.id == agent }
-                missed[agent] = ticks + PlannerLimits.timeoutTicks
-                attempts += 1
-                let command = SystemCommand.setPresence(agent, .away)
-                effects.append(.propose(command, attemptID(.presence, attempts)))
-            }
-        }
+        for item in page.cases { note(item) }
         shards[position].cursor = page.next
         if page.isLast {
             if !shards[position].isKnown { unknownShards -= 1 }
@@ -74,7 +62,7 @@ extension Dispatcher {
         } else {
             shards[position].needsRead = true
         }
-        return effects + work(&attempts)
+        return work(&attempts)
     }
 
     /// Discards the cached cases of a shard before all of them are read again. This happens on the

@@ -63,9 +63,6 @@ struct Dispatcher: Sendable {
     var directoryVersion: UInt64?
     /// Tracks which staff members are currently present.
     var presence: PresenceBook
-    /// Agents who did not answer a chat. They are offered no cases until the stored tick,
-    /// or until the directory has recorded them as unavailable.
-    var missed: [PrincipalID: UInt64] = [:]
     /// The principals who may own cases, cached for `board`. `version` is the directory version at
     /// which they were read.
     var owners: (version: UInt64, entries: [DirectoryEntry]) = (0, [])
@@ -115,16 +112,11 @@ struct Dispatcher: Sendable {
         ticks += 1
         endings.tick()
         reads.tick()
-        if directoryVersion != state.directoryVersion || missed.values.contains(ticks) {
-            if directoryVersion != state.directoryVersion {
-                presence.keep { state.principal($0)?.role.mayOwn == true }
-            }
+        if directoryVersion != state.directoryVersion {
+            presence.keep { state.principal($0)?.role.mayOwn == true }
             directoryVersion = state.directoryVersion
             self.state = state
-            missed = missed.filter {
-                $0.value > ticks && state.presence(of: $0.key) == .available
-            }
-            agents = DispatchAgent.willing(state).filter { missed[$0.id] == nil }
+            agents = DispatchAgent.willing(state)
         }
         expireChats()
         for number in holds.sortedKeys {

@@ -388,11 +388,8 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     package var isRinging: Bool
     /// The target of the current escalation, if any.
     package var escalationTarget: EscalationTarget?
-    /// The last agent who declined the case, if known.
+    /// The last agent who declined the case or let its offer expire, if known.
     package var declinedBy: PrincipalID?
-    /// The agent who did not accept the case in time. Set only when this record reports an expired
-    /// offer.
-    package var missedBy: PrincipalID?
     /// The time until which a live chat comes before other cases. See `CaseRecord.ringsUntil`.
     package var ringsUntil: Timestamp?
 
@@ -409,7 +406,6 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         isRinging: Bool = false,
         escalationTarget: EscalationTarget? = nil,
         declinedBy: PrincipalID? = nil,
-        missedBy: PrincipalID? = nil,
         ringsUntil: Timestamp? = nil
     ) {
         self.id = id
@@ -424,13 +420,11 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         self.isRinging = isRinging
         self.escalationTarget = escalationTarget
         self.declinedBy = declinedBy
-        self.missedBy = missedBy
         self.ringsUntil = ringsUntil
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.optional(100, self.ringsUntil)
-        writer.optional(13, self.missedBy)
         writer.optional(12, self.declinedBy)
         writer.optional(11, self.escalationTarget)
         writer.plain(10, self.isRinging)
@@ -458,7 +452,6 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         self.isRinging = try reader.plain(10)
         self.escalationTarget = try reader.optional(11)
         self.declinedBy = try reader.optional(12)
-        self.missedBy = try reader.optional(13)
         self.ringsUntil = try reader.optional(100)
     }
 }

@@ -45,15 +45,17 @@ extension CommandContext {
             guard let end = record.ringsUntil(after: command.action.name, at: at), end > at,
                 let agent = command.action.agent, agent.role.isPerson, agent.id != actor.id
             else { return nil }
-            // The last agent gets the whole time too, because missing a chat sets them to away.
+            // The last agent gets the whole time too, so that no chat rings for only a moment.
             return at + (offerTime ?? CaseLimits.chatTransferTime)
         }
         return isVisitorWaitingElsewhere ? offerTime.map { at + $0 } : nil
     }
 
-    /// True for an untouched chat that another system has handed in, until that reports its end.
+    /// True for an untouched chat that another system has handed in, until that reports its end or
+    /// the time to ring is over.
     private var isVisitorWaitingElsewhere: Bool {
-        guard record.firstWorker == nil else { return false }
+        guard record.firstWorker == nil, record.queuedAt + CaseLimits.chatRingTime > at
+        else { return false }
         return record.channel == .chat && !record.hasChatEnded && !record.channelInfo.saysEnded
     }
 }

@@ -101,10 +101,6 @@ extension DispatchCase {
     }
 
     fileprivate init(_ item: AuditEntry) {
-        // An expired offer does not count as declined, so the same agent may be offered the case
-        // again later.
-        let (owner, isMissed) = (item.before?.owner, item.role == .system)
-        let isBack = item.action == .decline
         self.init(
             id: item.caseID,
             status: item.after.dispatchStatus,
@@ -117,8 +113,7 @@ extension DispatchCase {
             needsHelp: item.after.needsHelpSince != nil,
             isRinging: item.after.isRinging,
             escalationTarget: item.after.escalationTarget,
-            declinedBy: isBack && !isMissed ? owner : nil,
-            missedBy: isBack && isMissed ? owner : nil,
+            declinedBy: item.action == .decline ? item.before?.owner : nil,
             ringsUntil: item.after.ringsUntil
         )
     }

@@ -71,11 +71,7 @@ struct Account: Component {
         if me.presence == .offline {
             (why, answer) = (t("You are offline. Colleagues may take over your cases."), "here")
         } else if !me.takesCases, !me.switchedBy.isEmpty, me.switchedBy != me.name {
-            why =
-                me.switchedBy == "system"
-                ? t("You missed a chat, so you are set to Away.")
-                : t("\(me.switchedBy) has set you to Away.")
-            answer = "available"
+            (why, answer) = (t("\(me.switchedBy) has set you to Away."), "available")
         } else {
             return .nothing
         }

@@ -208,7 +208,7 @@ import Testing
         #expect(centre.waiting == 0 && centre.inHand(Self.agents[0]) == 1)
     }
 
-    /// While a chat is being offered to an agent, no other case is offered to them. Other
+    /// While a handed-in chat rings at an agent, no other case is offered to them. Other
     /// kinds of cases can be offered several at a time, up to the agent's case limit.
     @Test func oneChatRingsAtATime() {
         var centre = Centre(seed: 9)
@@ -292,32 +292,43 @@ import Testing
         #expect(centre.world.offers.map(\.id) == [back, early])
     }
 
-    /// An agent who does not accept an offered case in time gets no further offers, even before
-    /// their status has changed to away.
-    @Test func missedOfferBlocksFurtherOffers() {
+    /// Returns the command of a widget's chat.
+    private static func widgetChat() -> CaseAction {
+        guard case .create(var new) = CaseAction.new(channel: .chat) else { return .new() }
+        new.chatWidget = "shop"
+        return .create(new)
+    }
+
+    @Test func anUnansweredChatRingsAtTheNextAgentAndThenStops() throws {
+        var centre = Centre(seed: 6)
+        centre.world.elect()
+        let id = centre.make(Self.widgetChat())
+        var rangAt: [PrincipalID] = []
+        for _ in 1...2 {
+            centre.world.run(milliseconds: 2_000)
+            rangAt.append(try #require(centre[id]?.owner))
+            #expect(centre[id]?.isRinging == true)
+            centre.world.run(milliseconds: SystemLimits.offerTimeDefault.milliseconds)
+        }
+        #expect(rangAt[0] != rangAt[1])
+        centre.world.run(milliseconds: 5_000)
+        #expect(centre[id]?.status == .assigned && centre[id]?.isRinging == false)
+        let state = centre.world.cluster.state
+        #expect(Self.agents.allSatisfy { state.presence(of: $0) == .available })
+    }
+
+    @Test func aWidgetsRingingChatHoldsUpOnlyOtherChats() {
         var centre = Centre(seed: 7)
         for agent in Self.agents.dropFirst() {
             centre.world.cluster.must(.setPresence(agent, .away))
         }
         centre.world.elect()
-        let id = centre.make()
+        let first = centre.make(Self.widgetChat())
         centre.world.run(milliseconds: 2_000)
-        centre.act(.decline(reason: ""), on: id, by: NaiveShard.system)
-        centre.run(milliseconds: 2_000)
-        #expect(centre.waiting == 1 && centre.world.offers.map(\.id) == [id])
-    }
-
-    /// When an offer expires, another agent gets the case and the first agent is marked as away.
-    @Test func missedOfferMarksTheAgentAway() throws {
-        var centre = Centre(seed: 6)
-        centre.world.elect()
-        let id = centre.make()
+        let second = centre.make(Self.widgetChat())
+        let email = centre.make()
         centre.world.run(milliseconds: 2_000)
-        let first = try #require(centre[id]?.owner)
-        centre.act(.decline(reason: ""), on: id, by: NaiveShard.system)
-        centre.run(milliseconds: 2_000)
-        #expect(centre.world.cluster.state.presence(of: first) == .away)
-        let second = centre[id]?.owner
-        #expect(second != nil && second != first)
+        #expect(centre[first]?.isRinging == true && centre[second]?.status == .new)
+        #expect(centre[email]?.owner == Self.agents[0])
     }
 }

@@ -1,7 +1,6 @@
 import CaseAPI
 import CaseCoordinator
 import CaseDirectory
-import CaseStore
 import Primitives
 
 extension KeyedRequest {
@@ -22,7 +21,7 @@ extension Principal {
         self.presence = presence.presence(of: entry.id, state)
         guard let said = state.presenceRecord(of: entry.id) else { return }
         takesCases = said.presence == .available
-        switchedBy = said.by?.rawValue ?? StoreLimits.systemName
+        switchedBy = said.by?.rawValue ?? ""
         switchedAtMs = said.since.rawValue
     }
 

@@ -60,8 +60,8 @@ struct SampleService: Sendable {
             if id == nil { id = try await chat.begin(visitor, batch: batch) }
             guard let id, let reaction = visitor.toAssistant else { continue }
             try await chat.talkToAssistant(reaction, in: id)
-            // The escalated chat waits in the queue, unless it would ring: an agent who misses a
-            // ring is set to Away, and a sample must not do that.
+            // The escalated chat waits in the queue, unless it would ring at a colleague who has
+            // real work.
             let state = context.system.machine.state
             guard visitor.toAgent != nil, let owner = state.agentFacts(actor.id),
                 state.principals.contains(where: { state.agentFacts($0.id)?.isAvailable == true })

@@ -64,7 +64,7 @@ import Testing
     @Test func chatThatHasEndedDoesNotRing() throws {
         let end = [NamedValue("endedAt", "2026-12-17T09:00:12Z")]
         var record = Fixture.record(.new)
-        record.channel = .chat
+        (record.channel, record.queuedAt) = (.chat, Fixture.now)
         let lastPart = CaseMessage(text: "", interaction: Interaction(channel: .chat, info: end))
         func ended(_ record: CaseRecord) throws -> CaseRecord {
             try Fixture.result(record, .automaticReply(lastPart), by: .thirdParty).get().record
@@ -82,7 +82,7 @@ import Testing
     @Test func onlyChatsRing() throws {
         for channel in CaseChannel.allCases {
             var record = Fixture.record(.new)
-            record.channel = channel
+            (record.channel, record.queuedAt) = (channel, Fixture.now)
             let assigned = try assign(record)
             #expect(assigned.isRinging == (channel == .chat), "\(channel)")
             // A chat no longer rings (needs accepting) on assignment once an agent has

@@ -40,6 +40,14 @@ import Testing
         #expect(assigned.status == .assigned && !assigned.isRinging)
     }
 
+    @Test func aHandedInChatWhoseEndIsNeverReportedStopsRinging() throws {
+        var handedIn = try begun()
+        (handedIn.chat, handedIn.ringsUntil) = (nil, nil)
+        let offer = CaseAction.assign(Fixture.freeAgent)
+        #expect(try step(handedIn, offer, by: .system, after: 119).isRinging)
+        #expect(try !step(handedIn, offer, by: .system, after: 120).isRinging)
+    }
+
     @Test func handOverRingsAgainWhileTheChatIsLively() throws {
         let open = try step(begun(), .assignToMe, by: .owner, after: 5)
         #expect(open.ringsUntil == nil)
