@@ -34,6 +34,22 @@ import Testing
         }
     }
 
+    @Test func spamThroughAServiceDoesNotBlockItsOtherCustomers() async throws {
+        try await withCentre { centre, _ in
+            func write(for customer: String) async throws -> String {
+                try await centre.email(
+                    "A question from \(customer)",
+                    from: "messages@market.example",
+                    headers: ["Reply-To: \(customer)@kund.example"]
+                )
+            }
+            let spam = try await write(for: "pills")
+            try await centre.ctl("case spam \(spam)")
+            check(try await centre.show(spam)["status"], is: "deleted")
+            check(try await centre.show(write(for: "ann"))["status"], is: "new")
+        }
+    }
+
     @Test func aTriggerIsTestedSavedMovedAndApplied() async throws {
         try await withOffice { office, node in
             let sam = try await node.signIn("sam")

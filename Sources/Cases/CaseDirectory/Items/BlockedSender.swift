@@ -100,11 +100,14 @@ extension SystemState {
     ///
     /// A spammer or an agent must not get somebody else blocked. Therefore this is nil unless the
     /// customer's own email or call began the case, as `new`. It is also nil for a registered
-    /// customer, and for colleagues, who may have forwarded the spam.
+    /// customer, and for colleagues, who may have forwarded the spam. An email with another address
+    /// in Reply-To may come from a service that writes for many customers, such as a marketplace.
     package func senderToBlock(of record: CaseRecord, createdAs new: NewCase) -> String? {
         let identity = record.requester.principal.rawValue
+        let details = new.firstMessage.interaction?.info ?? []
         guard new.requester.principal == record.requester.principal, !record.isForged,
             !record.isSample, vouchesForSender(of: new),
+            !details.contains(where: { $0.name == "reply-to" }),
             [.email, .call].contains(new.firstMessage.interaction?.channel) || new.call != nil,
             let name = BlockedSenderRecord.name(ofContact: identity)
         else { return nil }

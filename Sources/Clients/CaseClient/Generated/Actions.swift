@@ -225,8 +225,8 @@ extension CaseOperation {
     /// Move a case to the trash as spam, and block its sender.
     ///
     /// No statistics count the case. A sender is not blocked if the address may be forged, was only
-    /// typed into a form or chat, or belongs to the company or to a registered customer. `restore`
-    /// undoes both steps; you may do that yourself for ten minutes.
+    /// typed into a form or chat, differs from the email's Reply-To, or belongs to the company or to
+    /// a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes.
     public static let markSpam = CaseOperation(.markSpam(.init()))
 
     /// As a supervisor, restore a case from the trash.

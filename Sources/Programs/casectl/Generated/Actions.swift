@@ -486,7 +486,7 @@ struct MarkSpamVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "spam",
         abstract: "Move a case to the trash as spam, and block its sender.",
-        discussion: "No statistics count the case. A sender is not blocked if the address may be forged, was only typed into a form or chat, or belongs to the company or to a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes."
+        discussion: "No statistics count the case. A sender is not blocked if the address may be forged, was only typed into a form or chat, differs from the email's Reply-To, or belongs to the company or to a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {
