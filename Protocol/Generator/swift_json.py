@@ -69,7 +69,7 @@ KEYS = {
     "CustomerErasure": "erased other_cases mailboxes has_backup requesters",
 
     "SubmitResponse": "id=case_id outcome duplicate key=external_key status",
-    "VisitorReceipt": "id=case_id version token?",
+    "VisitorReceipt": "id=case_id version token? suspended",
     "Visitor": "widget signed_as?",
     "RefusedMail": "at from? reason",
     "Mailbox": "address queue imap smtp user provider? connected_at takes_tags smtp_user? uses_relay imports=@importState inbox problem?",

@@ -33,6 +33,7 @@ extension Problem {
         case .damagedData where node == 0:
             t("The nodes' copies of the data differ") + " (\(subject))"
         case .damagedData: t("Some data on node \(node) is damaged") + " (\(subject))"
+        case .suspendedCases: t("Messages from chat or web form wait for review")
         case nil: t("There is a problem")
         }
     }

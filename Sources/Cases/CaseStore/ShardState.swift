@@ -50,6 +50,8 @@ package struct ShardState: Hashable, Sendable {
     /// The index of the last log entry that erased data from the store. The log still holds that
     /// data, so it must be compacted up to this index.
     package internal(set) var erasedIndex = LogIndex.zero
+    /// The sum of the cases' `suspendedSize`. 0 if none waits for review.
+    package internal(set) var suspendedSize: UInt64 = 0
     /// The service targets of each queue, copied from the directory at `serviceVersion`. Stored in
     /// a separate table.
     package internal(set) var service: [QueueID: QueueService] = [:]
@@ -74,12 +76,12 @@ struct StateTable {
     private static let columns = """
         shard, applied_index, applied_term, shard_time, last_case_id, epoch_incarnation, \
         epoch_term, night, night_boundary, cluster_version, feed_position, feed_floor, counts, \
-        configuration, retention, closed_queues, reservations_ended, erased_index
+        configuration, retention, closed_queues, reservations_ended, erased_index, suspended_size
         """
     private static let select = "SELECT \(columns) FROM meta WHERE id = 1"
     private static let replace = """
         INSERT OR REPLACE INTO meta (id, \(columns))
-        VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """
 
     let sql: SQLConnection
@@ -91,7 +93,7 @@ struct StateTable {
             state.night, state.nightBoundary, state.version.rawValue, state.feedPosition,
             state.feedFloor, StatusCounts(counts: state.counts).encodedBytes, state.configuration,
             state.retention?.encodedBytes, ClosedQueues(queues: state.closedQueues).encodedBytes,
-            state.reservationsEnded, state.erasedIndex.rawValue,
+            state.reservationsEnded, state.erasedIndex.rawValue, state.suspendedSize,
         ]
         try sql.run(Self.replace, with: values)
     }
@@ -129,6 +131,7 @@ struct StateTable {
         state.retention = select.isNull(14) ? nil : try select.value(14)
         state.reservationsEnded = select.bits(16)
         state.erasedIndex = LogIndex(select.bits(17))
+        state.suspendedSize = select.bits(18)
         state.closedQueues = try select.value(15, as: ClosedQueues.self).queues
         let service = try sql.first("SELECT version, queues FROM service WHERE id = 1") {
             ($0.bits(0), try $0.value(1, as: QueueServices.self).byQueue)

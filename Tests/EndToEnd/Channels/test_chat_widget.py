@@ -168,6 +168,26 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
     assert sam.read(target)[-1] == "The switch is stuck too"
 
 
+def test_a_suspended_chat_promises_no_reply_and_goes_on_once_it_is_restored(node, browser, shop, sam):
+    node.ctl("agent", "add", "eva", "--team", "default")
+    node.ctl("agent", "presence", "available", token=node.ctl("token", "issue", "eva")[0]["secret"])
+    node.ctl("settings", "set", "widget-cases", "1")
+    ann = Visitor(browser).open(shop.address)
+    ann.see("We reply now", "header")
+    node.ctl("chat", "begin", "shop", "Cheap pills")
+    ann.say("My lamp flickers")
+    ann.see("Yours is saved and waits for review")
+    ann.see("We reply as soon as we can", "header")
+    ann.say("It is order 1042")
+    ann.see("This one will be sent after that", "#alert")
+
+    [case] = sam.do("list", "--status", "deleted", "--tag", "suspended")
+    sam.do("restore", case["id"])
+    ann.page.reload()
+    ann.has("My lamp flickers", "It is order 1042")
+    expect(ann.frame.locator("#hand-over")).to_be_empty()
+
+
 def test_attachments_typing_an_address_and_limits_work_without_storage(node, browser, shop, sam, protocol):
     node.ctl("queue", "set", "default", "--address", "help@example.com")
     node.ctl("settings", "set", "visitor-cases", "1")

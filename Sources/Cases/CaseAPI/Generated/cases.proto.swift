@@ -270,6 +270,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// No statistics count the case. A sender is not blocked if the address may be forged, was only
         /// typed into a form or chat, differs from the email's Reply-To, or belongs to the company or to
         /// a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes.
+        /// A supervisor also uses it to discard a suspended case, which is then erased after 30 days.
         case markSpam(EmptyAction)
         /// As a supervisor, restore a case from the trash.
         ///

@@ -230,12 +230,19 @@ public enum SpamReason: UInt8, ProtoEnumeration {
     case blockedSender = 2
     /// An agent or supervisor marked the case.
     case marked = 3
+    /// The message came by chat or form above the widget's hourly limit. It is not erased until a
+    /// supervisor has reviewed it, by restoring it or marking it as spam.
+    case suspended = 4
+    /// The sender filled in the form's hidden field, as only a program does.
+    case honeypot = 5
 
     public var label: String {
         switch self {
         case .trigger: "trigger"
         case .blockedSender: "blocked-sender"
         case .marked: "marked"
+        case .suspended: "suspended"
+        case .honeypot: "honeypot"
         }
     }
 }
@@ -665,8 +672,8 @@ public struct Visitor: Hashable, Sendable, ProtoMessage {
 public struct Spam: Hashable, Sendable, ProtoMessage {
     /// The reason.
     public var reason: SpamReason
-    /// The trigger's name, the blocked address, domain or number, or the name of the person who marked
-    /// the case. Empty once the case is erased.
+    /// The trigger's name, the blocked address, domain or number, the widget's name, or the name of the
+    /// person who marked the case. Empty once the case is erased.
     public var source: String
 
     public init(

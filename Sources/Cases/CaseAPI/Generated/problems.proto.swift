@@ -31,6 +31,8 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
     /// A node has a damaged file, or rows that differ from those of the other replicas. The subject
     /// lists the groups. The node is 0 if no majority shows which replica is right.
     case damagedData = 15
+    /// Messages that came above a widget's hourly limit wait in the trash for review.
+    case suspendedCases = 17
 
     public var label: String {
         switch self {
@@ -46,6 +48,7 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
         case .languageModel: "language-model"
         case .webhook: "webhook"
         case .damagedData: "damaged-data"
+        case .suspendedCases: "suspended-cases"
         }
     }
 }

@@ -115,7 +115,8 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.sites }
         _modify { Box.makeUnique(&box); yield &box.value.sites }
     }
-    /// True if the queue is open, and an available agent has capacity.
+    /// True if the queue is open, an available agent has capacity, and a new chat would not be
+    /// suspended.
     public var repliesNow: Bool {
         get { box.value.repliesNow }
         _modify { Box.makeUnique(&box); yield &box.value.repliesNow }
@@ -227,69 +228,137 @@ public struct WidgetButton: Hashable, Sendable, CallMessage {
 }
 
 /// A visitor's first message.
-public struct BeginRequest: Hashable, Sendable, CallMessage {
+public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var widget: String = ""
+        internal var key: String = ""
+        internal var text: String = ""
+        internal var name: String = ""
+        internal var address: String = ""
+        internal var identity: String = ""
+        internal var form: Bool = false
+        internal var subject: String = ""
+        internal var files: [String] = []
+        internal var language: String = ""
+        internal var page: String = ""
+        internal var honeypot: Bool = false
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(12, self.honeypot)
+            writer.plain(11, self.page)
+            writer.plain(10, self.language)
+            writer.repeated(9, self.files)
+            writer.plain(8, self.subject)
+            writer.plain(7, self.form)
+            writer.plain(6, self.identity)
+            writer.plain(5, self.address)
+            writer.plain(4, self.name)
+            writer.plain(3, self.text)
+            writer.plain(2, self.key)
+            writer.plain(1, self.widget)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.widget = try reader.plain(1)
+            self.key = try reader.plain(2)
+            self.text = try reader.plain(3)
+            self.name = try reader.plain(4)
+            self.address = try reader.plain(5)
+            self.identity = try reader.plain(6)
+            self.form = try reader.plain(7)
+            self.subject = try reader.plain(8)
+            self.files = try reader.repeated(9)
+            self.language = try reader.plain(10)
+            self.page = try reader.plain(11)
+            self.honeypot = try reader.plain(12)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The widget's name. Required.
-    public var widget: String = ""
+    public var widget: String {
+        get { box.value.widget }
+        _modify { Box.makeUnique(&box); yield &box.value.widget }
+    }
     /// A secret of 128 random bits or more, as 32 to 128 ASCII characters. It opens the chat as its
     /// token does, and only its digest is stored. Required.
-    public var key: String = ""
+    public var key: String {
+        get { box.value.key }
+        _modify { Box.makeUnique(&box); yield &box.value.key }
+    }
     /// The message, at most `WidgetFacts.line_bytes_max` bytes, or 256 KiB from a form. Required
     /// unless there are files.
-    public var text: String = ""
+    public var text: String {
+        get { box.value.text }
+        _modify { Box.makeUnique(&box); yield &box.value.text }
+    }
     /// The name that the visitor typed, at most 320 bytes. May be empty.
-    public var name: String = ""
+    public var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
     /// The email address that the visitor typed. It is only where replies go: it proves nothing, and
     /// opens nothing. Required for a form.
-    public var address: String = ""
+    public var address: String {
+        get { box.value.address }
+        _modify { Box.makeUnique(&box); yield &box.value.address }
+    }
     /// A JWT from the site for a signed-in user: HS256 with the widget's signing key, and the claims
     /// `sub`, `email`, `name` and `exp`. It replaces `name` and `address`, and the case is that
     /// customer's. A JWT that does not verify is refused as `invalid-request`, field `identity`.
-    public var identity: String = ""
+    public var identity: String {
+        get { box.value.identity }
+        _modify { Box.makeUnique(&box); yield &box.value.identity }
+    }
     /// If true, the message comes from the web form: an ordinary case that is answered by email. The
     /// response then has no token.
-    public var form: Bool = false
+    public var form: Bool {
+        get { box.value.form }
+        _modify { Box.makeUnique(&box); yield &box.value.form }
+    }
     /// The case's title, at most 320 bytes. If empty, the title comes from the text.
-    public var subject: String = ""
+    public var subject: String {
+        get { box.value.subject }
+        _modify { Box.makeUnique(&box); yield &box.value.subject }
+    }
     /// The tokens of uploaded files; see `PrepareUploads`.
-    public var files: [String] = []
+    public var files: [String] {
+        get { box.value.files }
+        _modify { Box.makeUnique(&box); yield &box.value.files }
+    }
     /// The language in which the visitor reads the page, such as "sv". Emails to the visitor use it.
     /// May be empty.
-    public var language: String = ""
+    public var language: String {
+        get { box.value.language }
+        _modify { Box.makeUnique(&box); yield &box.value.language }
+    }
     /// The page on which the visitor is, such as "example.com/cart". Staff see it beside the case. It is
     /// cut to 320 bytes, and may be empty.
-    public var page: String = ""
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(11, self.page)
-        writer.plain(10, self.language)
-        writer.repeated(9, self.files)
-        writer.plain(8, self.subject)
-        writer.plain(7, self.form)
-        writer.plain(6, self.identity)
-        writer.plain(5, self.address)
-        writer.plain(4, self.name)
-        writer.plain(3, self.text)
-        writer.plain(2, self.key)
-        writer.plain(1, self.widget)
+    public var page: String {
+        get { box.value.page }
+        _modify { Box.makeUnique(&box); yield &box.value.page }
+    }
+    /// True if the sender filled in a field that people can't see. The case begins in the trash.
+    public var honeypot: Bool {
+        get { box.value.honeypot }
+        _modify { Box.makeUnique(&box); yield &box.value.honeypot }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.widget = try reader.plain(1)
-        self.key = try reader.plain(2)
-        self.text = try reader.plain(3)
-        self.name = try reader.plain(4)
-        self.address = try reader.plain(5)
-        self.identity = try reader.plain(6)
-        self.form = try reader.plain(7)
-        self.subject = try reader.plain(8)
-        self.files = try reader.repeated(9)
-        self.language = try reader.plain(10)
-        self.page = try reader.plain(11)
+    public init(
+    ) {
+        box = Box(Fields())
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "key", 3: "text", 4: "name", 5: "address", 6: "identity", 7: "form", 8: "subject", 9: "files", 10: "language", 11: "page"] }
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "key", 3: "text", 4: "name", 5: "address", 6: "identity", 7: "form", 8: "subject", 9: "files", 10: "language", 11: "page", 12: "honeypot"] }
 }
 
 /// Permission to upload the files of a first message.
@@ -350,10 +419,14 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
     /// email; when the case changes its customer; when the widget is removed; and after 90 days. Calls
     /// then fail with `not-found` or `unauthenticated`.
     public var token: String = ""
+    /// True if the case came above the widget's hourly limit, and waits in the trash for review. Don't
+    /// promise a reply. Until then, `Send` and reads are refused with `visitor-limit`, `widget-cases`.
+    public var suspended: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.suspended)
         writer.plain(3, self.token)
         writer.plain(2, self.version)
         writer.plain(1, self.caseIDText)
@@ -363,9 +436,10 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
         self.caseIDText = try reader.plain(1)
         self.version = try reader.plain(2)
         self.token = try reader.plain(3)
+        self.suspended = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "token", 4: "suspended"] }
 
     /// The case that has the message.
     public var caseID: CaseID {

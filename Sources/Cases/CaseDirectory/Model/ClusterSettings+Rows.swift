@@ -105,9 +105,17 @@ extension ClusterSettings {
             "widget-cases",
             "a number from 1 to 1000000",
             "300",
-            "New cases that one widget takes on a node in an hour; signed-in visitors don't count.",
+            "New cases that one widget takes on a node in an hour; further ones are suspended. Signed-in visitors don't count.",
             { String($0.widgetCases) },
             { assign(rate($1), to: &$0.widgetCases) }
+        ),
+        row(
+            "suspended-cases",
+            "a number from 1 to 1000000",
+            "2000",
+            "Cases above widget-cases that may wait in the Trash for review; each 64 KiB counts as one more.",
+            { String($0.suspendedCases) },
+            { assign(rate($1), to: &$0.suspendedCases) }
         ),
         row(
             "visitor-lines",

@@ -84,6 +84,9 @@ package struct ClusterSettings: Hashable, Sendable {
     package internal(set) var visitorCases: Int64 = 10
     /// The maximum number of unsigned visitors' new cases in one widget, in an hour, per node.
     package internal(set) var widgetCases: Int64 = 300
+    /// The budget of the cases above `widgetCases` that wait for review, in the whole cluster. See
+    /// `CaseLimits.suspendedSize`.
+    package internal(set) var suspendedCases: Int64 = 2_000
     /// The maximum number of lines in one chat, in a minute, per node.
     package internal(set) var visitorLines: Int64 = 30
     /// The maximum size of a visitor's message in bytes.

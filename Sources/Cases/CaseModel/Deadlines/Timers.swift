@@ -88,6 +88,7 @@ extension CaseRecord {
     /// All timers of the case, computed from its fields. No other code decides when a timer is due.
     package var timers: [CaseTimer] {
         if status == .deleted {
+            guard !isSuspended else { return [] }
             // An erased case never changes again, so `updatedAt` is the time of the erasure.
             return [
                 eraseAt.map { CaseTimer(at: $0, kind: .erase) }

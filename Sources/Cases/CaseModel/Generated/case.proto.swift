@@ -126,6 +126,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var hasChatEnded: Bool
         internal var isSample: Bool
         internal var spam: Spam?
+        internal var suspendedSize: UInt64
         internal var visitor: Visitor?
         internal var chat: LiveChatRecord?
         internal var ringsUntil: Timestamp?
@@ -211,6 +212,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             hasChatEnded: Bool = false,
             isSample: Bool = false,
             spam: Spam? = nil,
+            suspendedSize: UInt64 = 0,
             visitor: Visitor? = nil,
             chat: LiveChatRecord? = nil,
             ringsUntil: Timestamp? = nil,
@@ -295,6 +297,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.hasChatEnded = hasChatEnded
             self.isSample = isSample
             self.spam = spam
+            self.suspendedSize = suspendedSize
             self.visitor = visitor
             self.chat = chat
             self.ringsUntil = ringsUntil
@@ -322,6 +325,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(100, self.ringsUntil)
             writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
+            writer.plain(82, self.suspendedSize)
             writer.optional(81, self.spam)
             writer.plain(80, self.isSample)
             writer.plain(71, self.hasChatEnded)
@@ -467,6 +471,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.hasChatEnded = try reader.plain(71)
             self.isSample = try reader.plain(80)
             self.spam = try reader.optional(81)
+            self.suspendedSize = try reader.plain(82)
             self.visitor = try reader.optional(90)
             self.chat = try reader.optional(95)
             self.ringsUntil = try reader.optional(100)
@@ -553,6 +558,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.hasChatEnded == right.hasChatEnded else { return false }
             guard left.isSample == right.isSample else { return false }
             guard left.spam == right.spam else { return false }
+            guard left.suspendedSize == right.suspendedSize else { return false }
             guard left.visitor == right.visitor else { return false }
             guard left.chat == right.chat else { return false }
             guard left.ringsUntil == right.ringsUntil else { return false }
@@ -947,6 +953,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.spam }
         _modify { Box.makeUnique(&box); yield &box.value.spam }
     }
+    /// The part of the setting `suspended-cases` that the case uses while it waits for review, else 0.
+    package var suspendedSize: UInt64 {
+        get { box.value.suspendedSize }
+        _modify { Box.makeUnique(&box); yield &box.value.suspendedSize }
+    }
     /// Set if the case began in a widget's chat or web form.
     package var visitor: Visitor? {
         get { box.value.visitor }
@@ -1083,6 +1094,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         hasChatEnded: Bool = false,
         isSample: Bool = false,
         spam: Spam? = nil,
+        suspendedSize: UInt64 = 0,
         visitor: Visitor? = nil,
         chat: LiveChatRecord? = nil,
         ringsUntil: Timestamp? = nil,
@@ -1096,7 +1108,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

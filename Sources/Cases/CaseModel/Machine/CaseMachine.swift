@@ -208,7 +208,7 @@ package enum CaseMachine {
         let rules = row.guards.filter {
             [
                 .escalatedToActor, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
-                .merged, .notMerged, .replyWaits, .hasScheduledReply,
+                .merged, .notMerged, .replyWaits, .hasScheduledReply, .suspended,
             ].contains($0)
         }
         guard !rules.isEmpty || row.when != nil else { return true }

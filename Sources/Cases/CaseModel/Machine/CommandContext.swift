@@ -108,6 +108,9 @@ struct CommandContext {
             guard !record.isErased else { throw .alreadyDone(action: .erase) }
         case .undoesSpam:
             guard undoesSpam else { throw .notFound }
+        case .suspended:
+            guard !record.isSuspended else { return }
+            throw .wrongStatus(action: command.action.name, status: record.status)
         case .trashTimeOver:
             try demand(record.eraseAt, by: at)
         case .targetIsLinked:

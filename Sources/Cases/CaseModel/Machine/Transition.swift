@@ -137,6 +137,8 @@ package struct Transition: Hashable, Sendable {
         case noNotes
         /// The actor marked the case as spam less than `CaseLimits.takeBackTime` ago.
         case undoesSpam
+        /// The case waits in the trash for review.
+        case suspended
         /// The case has not been erased.
         case notErased
         /// The case has been in the recycle bin for at least `CaseLimits.trashTime`.

@@ -91,6 +91,7 @@ extension CaseMachine {
         Row(beforeClosed + ended, .delete, by: .supervisor, to: .status(.deleted)),
         Row(unowned, .markSpam, by: [.teamAgent, .supervisor], to: .status(.deleted), guards: [.notForSupervisors]),
         Row([.assigned, .open], .markSpam, by: [.owner, .supervisor], to: .status(.deleted)),
+        Row([.deleted], .markSpam, by: .supervisor, to: .status(.deleted), guards: [.suspended]),
         Row([.deleted], .restore, by: .supervisor, to: .asBefore, guards: [.notErased]),
         Row([.deleted], .restore, by: .mover, to: .asBefore, guards: [.undoesSpam]),
         Row(beforeClosed + ended, .redact, by: .supervisor, to: .same),

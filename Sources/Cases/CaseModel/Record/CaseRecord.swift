@@ -115,6 +115,8 @@ extension CaseRecord {
     /// True if people outside the case's team may read it.
     package var isShared: Bool { !alsoFor.isEmpty || moved != nil }
 
-    /// The time at which a deleted case is erased permanently.
-    package var eraseAt: Timestamp? { deletion.map { $0.at + CaseLimits.trashTime } }
+    /// The time at which a deleted case is erased permanently. Nil while it waits for review.
+    package var eraseAt: Timestamp? {
+        isSuspended ? nil : deletion.map { $0.at + CaseLimits.trashTime }
+    }
 }

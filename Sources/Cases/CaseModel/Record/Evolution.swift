@@ -322,7 +322,7 @@ extension CaseRecord {
         links = new.links
         alsoFor = new.alsoFor
         isSample = new.isSample
-        spam = new.spam
+        beginSpam(of: new)
         visitor = new.visitor
         assistant = new.assistantLimit.map { AssistantTurn(limit: $0) }
     }
@@ -337,7 +337,7 @@ extension CaseRecord {
     ) {
         if to == .deleted, action != .erase {
             // Keep all other fields, so that the case can be restored.
-            deletion = Deletion(from: from, at: at)
+            deletion = Deletion(from: deletion?.from ?? from, at: at)
             status = to
             return
         }
@@ -452,6 +452,7 @@ extension CaseRecord {
         isUnread = false
         deletion = nil
         spam?.source = ""
+        suspendedSize = 0
         isSolutionAnswered = false
         alerts = []
         moved = nil

@@ -59,7 +59,8 @@ enum ShardSchema {
             retention BLOB,
             closed_queues BLOB NOT NULL,
             reservations_ended INTEGER NOT NULL,
-            erased_index INTEGER NOT NULL
+            erased_index INTEGER NOT NULL,
+            suspended_size INTEGER NOT NULL
         );
         CREATE TABLE cases (\(caseColumns));
         CREATE INDEX cases_promised ON cases (promised_at, id) WHERE promised_at IS NOT NULL;

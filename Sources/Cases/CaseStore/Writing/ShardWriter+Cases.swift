@@ -200,6 +200,8 @@ extension ShardWriter {
             try sendMails(of: step, isAwaited: isAwaited, after: count)
         }
         memory.state.recount(from: stored?.record.status, to: step.record.status)
+        memory.state.suspendedSize += step.record.suspendedSize
+        memory.state.suspendedSize -= stored?.record.suspendedSize ?? 0
         if stored?.record.status != step.record.status || stored?.record.queue != step.record.queue
             || stored?.record.team != step.record.team
         {

@@ -54,6 +54,9 @@ struct ChatFrame: Component {
             "offer": t("Is your question about one of these? If not, try other words."),
             "ringing": t("We are getting a person for you. They can read this chat."),
             "nobody": t("Nobody is available right now. We will reply as soon as we can."),
+            "suspended": t(
+                "We are getting more messages than usual. Yours is saved and waits for review, so a reply may take a long time."
+            ),
             "no-article": t("The article could not be loaded. Please try again."),
             "sample-question": t("Can I still change my order?"),
             "sample-reply": t("Of course! What would you like to change?"),

@@ -112,10 +112,13 @@ struct ChatReceipt: Encodable {
     let `case`: String
     let version: UInt64
     let token: String?
+    /// True if that case waits for review.
+    let suspended: Bool
 
     init(_ receipt: VisitorReceipt) {
         (self.case, version) = ("\(receipt.caseID)", receipt.version)
         token = receipt.token.isEmpty ? nil : receipt.token
+        suspended = receipt.suspended
     }
 }
 

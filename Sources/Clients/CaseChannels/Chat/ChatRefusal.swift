@@ -23,7 +23,10 @@ struct ChatRefusal: Encodable {
                 t("That is a lot of messages at once. Yours will be sent in a moment.")
             case .visitorLimit where cause.field == "visitor-cases":
                 t("Too many chats were started from your network. Try again in a few minutes.")
-            case .visitorLimit: t("Our chat is very busy right now. Try again later.")
+            case .visitorLimit where cause.field == "widget-cases":
+                t("Your first message still waits for review. This one will be sent after that.")
+            case .visitorLimit:
+                t("Your message was not sent: our chat is very busy right now. Try again later.")
             case _ where isAddress: t("Enter an email address such as name@example.com.")
             case _ where cause.field == "identity":
                 t("Your sign-in has expired. Reload the page, or send again to chat as a guest.")

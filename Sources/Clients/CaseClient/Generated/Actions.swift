@@ -227,6 +227,7 @@ extension CaseOperation {
     /// No statistics count the case. A sender is not blocked if the address may be forged, was only
     /// typed into a form or chat, differs from the email's Reply-To, or belongs to the company or to
     /// a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes.
+    /// A supervisor also uses it to discard a suspended case, which is then erased after 30 days.
     public static let markSpam = CaseOperation(.markSpam(.init()))
 
     /// As a supervisor, restore a case from the trash.

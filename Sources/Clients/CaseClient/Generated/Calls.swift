@@ -1593,8 +1593,8 @@ extension CaseClient {
     /// Begins and continues a visitor's conversation. Only `Send` needs a token.
     ///
     /// A call above a limit is refused with `visitor-limit`. The error's field names the setting
-    /// (`visitor-cases`, `widget-cases` or `visitor-lines`), and `retry_after_ms` says when the limit
-    /// lifts. A repeated call is counted once.
+    /// (`visitor-cases`, `widget-cases`, `suspended-cases` or `visitor-lines`), and `retry_after_ms`
+    /// says when to try again. A repeated call is counted once.
     public struct Visitors: Sendable {
         let client: CaseClient
 

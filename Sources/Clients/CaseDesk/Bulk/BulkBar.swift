@@ -34,7 +34,7 @@ struct BulkBar: Component {
 
     var html: HTML {
         guard session.ownsCases else { return .nothing }
-        let kinds = isTrash ? [.restore] : BulkKind.allCases.filter { $0 != .restore }
+        let kinds = isTrash ? [.restore, .spam] : BulkKind.allCases.filter { $0 != .restore }
         let buttons = kinds.map { kind -> HTML in
             let key: HTML? = kind.key.isEmpty ? nil : #" data-key="\#(kind.key)""#
             return

@@ -70,6 +70,8 @@ extension Language {
         case .trigger: self("Spam: the trigger “\(spam.source)” matched")
         case .blockedSender: self("Spam: \(spam.source) is blocked")
         case .marked: self("Marked as spam")
+        case .suspended: self("Suspended for review")
+        case .honeypot: self("Spam: the form's hidden field was filled in")
         }
     }
 }

@@ -36,8 +36,9 @@ struct CaseFilter: Hashable, Sendable {
         let hasStatus =
             query.statuses.isEmpty
             ? record.status != .deleted : query.statuses.contains(record.status)
-        // A deleted case without a due time has been erased.
-        let isErased = record.status == .deleted && record.dueAtMs == 0
+        // A deleted case without a due time has been erased, unless it waits for review.
+        let isSuspended = record.spam.map { $0.reason == .suspended && !$0.source.isEmpty } ?? false
+        let isErased = record.status == .deleted && record.dueAtMs == 0 && !isSuspended
         return (hasStatus && !isErased || isUnread && [.closed, .archived].contains(record.status))
             && (query.priorities.isEmpty || query.priorities.contains { $0 == record.priority })
             && (query.queue.isEmpty || query.queue == record.queue)

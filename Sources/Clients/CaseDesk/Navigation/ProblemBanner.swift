@@ -1,5 +1,6 @@
 import CaseClient
 import CaseLabels
+import CaseModel
 import Translations
 import WebPages
 
@@ -11,9 +12,7 @@ enum ProblemBanner {
         guard !problems.isEmpty else { return #"<aside id="problems" hidden></aside>"# }
         let t = session.t
         let rows = problems.enumerated().map { index, problem -> HTML in
-            let link = (session.me.isAdmin ? page(for: problem) : nil).map {
-                #" <a class="link" href="\#($0)">\#(t("Fix this"))</a>"# as HTML
-            }
+            let link = Self.link(for: problem, session)
             let details = Frame.technicalDetails(problem.reason, t, id: "problem-\(index)")
             return """
                 <li>\(Icon.warning.html())<div><p><b>\(problem.headline(t)).</b> \(consequence(of: problem, t))\(link)</p>\(details)</div></li>
@@ -22,6 +21,17 @@ enum ProblemBanner {
         return """
             <aside id="problems" aria-label="\(t("Problems"))" tabindex="0"><ul>\(rows)</ul></aside>
             """
+    }
+
+    private static func link(for problem: Problem, _ session: Session) -> HTML? {
+        let t = session.t
+        if problem.kind == .suspendedCases, session.me.role == .supervisor {
+            let path = DeskView(.trash).choosing(.tag, CaseLimits.suspendedTag).path
+            return #" <a class="link" href="\#(path)">\#(t("Review them"))</a>"# as HTML
+        }
+        return (session.me.isAdmin ? page(for: problem) : nil).map {
+            #" <a class="link" href="\#($0)">\#(t("Fix this"))</a>"# as HTML
+        }
     }
 
     /// Says what the problem means for the team's work.
@@ -41,6 +51,10 @@ enum ProblemBanner {
         case .languageModel: t("Drafts and summaries are unavailable until it works again.")
         case .webhook: t("Its events wait, and are sent once it works again.")
         case .damagedData: t("You can keep working, but an admin should repair it today.")
+        case .suspendedCases:
+            t(
+                "A supervisor must restore them from the Trash, or mark them as spam. If too many wait, new ones are refused."
+            )
         case nil: t("Please tell an admin.")
         }
     }
@@ -54,6 +68,7 @@ enum ProblemBanner {
         case .webhook: "\(SettingsSection.webhooks.path)?name=\(DeskView.encoded(problem.subject))"
         case .backup: SettingsSection.backup.path
         case .queueWithoutAgents: SettingsSection.people.path
+        case .suspendedCases: SettingsSection.visitors.path
         case .embeddings, .languageModel: SettingsSection.models.path
         case .damagedData, .disk, .certificate, .nodeDown, .searchIndex, nil: nil
         }

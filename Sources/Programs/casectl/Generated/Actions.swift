@@ -486,7 +486,7 @@ struct MarkSpamVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "spam",
         abstract: "Move a case to the trash as spam, and block its sender.",
-        discussion: "No statistics count the case. A sender is not blocked if the address may be forged, was only typed into a form or chat, differs from the email's Reply-To, or belongs to the company or to a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes."
+        discussion: "No statistics count the case. A sender is not blocked if the address may be forged, was only typed into a form or chat, differs from the email's Reply-To, or belongs to the company or to a registered customer. `restore` undoes both steps; you may do that yourself for ten minutes. A supervisor also uses it to discard a suspended case, which is then erased after 30 days."
     )
     @OptionGroup var target: VerbOptions
     func action() throws -> CaseOperation {

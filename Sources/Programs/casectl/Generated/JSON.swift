@@ -604,7 +604,8 @@ extension VisitorReceipt: JSONConvertible {
         [
             "id": caseIDText,
             "version": version,
-            "token": JSONValue.optional(token)
+            "token": JSONValue.optional(token),
+            "suspended": suspended
         ]
     }
 }

@@ -144,6 +144,7 @@ extension Session {
 
     fileprivate func show(_ receipt: VisitorReceipt) throws {
         let token = receipt.token.isEmpty ? "" : "token  \(receipt.token)\n"
-        try show(receipt.json, "case   \(receipt.caseIDText)\n" + token)
+        let state = receipt.suspended ? " (suspended: it waits in the Trash for review)" : ""
+        try show(receipt.json, "case   \(receipt.caseIDText)\(state)\n" + token)
     }
 }

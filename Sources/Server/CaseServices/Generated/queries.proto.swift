@@ -32,6 +32,7 @@ enum ShardQuestion {
         20: GetFile.self,
         21: ReadSecretKeys.self,
         22: CountHeld.self,
+        82: ReadSuspendedSize.self,
         95: PassHint.self,
         110: ReadCreation.self,
         140: ReadFilePart.self,
@@ -72,6 +73,7 @@ extension ReadReport { static let fieldNumber: UInt64 = 193 }
 extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
+extension ReadSuspendedSize { static let fieldNumber: UInt64 = 82 }
 extension PassHint { static let fieldNumber: UInt64 = 95 }
 extension ReadCreation { static let fieldNumber: UInt64 = 110 }
 extension ReadFilePart { static let fieldNumber: UInt64 = 140 }
@@ -1527,6 +1529,19 @@ package struct PendingSignIn: Hashable, Sendable, ProtoMessage {
         guard left.verifier.hasSameBytes(as: right.verifier) else { return false }
         guard left.expiresAt == right.expiresAt else { return false }
         return true
+    }
+}
+
+/// Reads the sum of the cases' `suspended_size`.
+package struct ReadSuspendedSize: Hashable, Sendable, ProtoMessage {
+    package init(
+    ) {
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
     }
 }
 

@@ -15,6 +15,7 @@ import Testing
                 "feed-retention=7d", "default-queue=default", "country-code=", "staff-rate=2000",
                 "requester-rate=50", "requester-budget=2",
                 "trusted-proxies=", "visitor-cases=10", "widget-cases=300",
+                "suspended-cases=2000",
                 "visitor-lines=30", "visitor-line-bytes=4096", "mail-relay=", "desk-address=",
                 "centre-name=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",

@@ -61,19 +61,36 @@ import Testing
         limits = VisitorLimits { [now] in now.withLock { $0 } }
         try settings.set("visitor-cases", to: "2")
         try settings.set("widget-cases", to: "3")
+        try settings.set("suspended-cases", to: "8")
     }
 
-    /// Returns the setting that refuses the case and the seconds to wait, or "ok".
+    /// Returns the setting that refuses the case and the seconds to wait, the reason why it goes to
+    /// the trash, or "ok".
     private func begin(
         _ id: String,
         at seconds: Int64,
         from network: String,
-        as user: String = ""
+        as user: String = "",
+        size: UInt64 = 1,
+        isHoneypot: Bool = false,
+        isPermit: Bool = false
     ) -> String {
         now.withLock { $0 = seconds * 1_000 }
-        let digest = SHA256Digest(hashing: Array(id.utf8))
-        return limits.admitCase(digest, from: network, widget: "shop", signedAs: user, settings)
-            .map { "\($0.detail.field) \($0.detail.retryAfterMs / 1_000)" } ?? "ok"
+        do throws(WireError) {
+            let reason = try limits.admitCase(
+                SHA256Digest(hashing: Array(id.utf8)),
+                from: network,
+                widget: "shop",
+                signedAs: user,
+                size: size,
+                isHoneypot: isHoneypot,
+                isPermit: isPermit,
+                settings
+            )
+            return reason?.label ?? "ok"
+        } catch {
+            return "\(error.detail.field) \(error.detail.retryAfterMs / 1_000)"
+        }
     }
 
     @Test func noPeriodAdmitsMoreThanTheLimit() {
@@ -87,23 +104,37 @@ import Testing
 
     @Test func uploadPermitsDoNotCloseTheWidget() {
         for id in ["a", "b", "c", "d"] {
-            let digest = SHA256Digest(hashing: Array(id.utf8))
-            let refusal = limits.admitCase(
-                digest,
-                from: id,
-                widget: "shop",
-                signedAs: "",
-                isPermit: true,
-                settings
-            )
-            #expect(refusal == nil)
+            #expect(begin(id, at: 0, from: id, isPermit: true) == "ok")
         }
         #expect(begin("e", at: 0, from: "x") == "ok")
     }
 
+    @Test func halfOfTheSuspendedCasesIsKeptForSmallMessagesFromOtherAddresses() async {
+        for id in ["a", "b", "c"] { #expect(begin(id, at: 0, from: id) == "ok") }
+        for (number, id) in zip(Int64(0)..., ["d", "e", "f", "g", "g"]) {
+            #expect(begin(id, at: 600 * number, from: "x") == "suspended")
+        }
+        #expect(begin("h", at: 3_000, from: "x") == "suspended-cases 600")
+        #expect(begin("i", at: 3_000, from: "y", size: 2) == "suspended-cases 600")
+        for id in ["j", "k", "l", "m"] { #expect(begin(id, at: 3_000, from: id) == "suspended") }
+        #expect(begin("n", at: 3_000, from: "z") == "suspended-cases 600")
+        // A review has left two, and the second read comes too soon to be made.
+        await limits.refreshSuspendedSize { 2 }
+        await limits.refreshSuspendedSize { 8 }
+        #expect(begin("i", at: 3_000, from: "y", size: 2) == "suspended")
+    }
+
+    @Test func casesFromTheHoneypotHaveALimitOfTheirOwn() {
+        for id in ["a", "b", "c"] {
+            #expect(begin(id, at: 0, from: id, isHoneypot: true) == "honeypot")
+        }
+        #expect(begin("d", at: 0, from: "d", isHoneypot: true) == "widget-cases 3600")
+        #expect(begin("e", at: 0, from: "e") == "ok")
+    }
+
     @Test func strangersCannotLockSignedVisitorsOut() {
         for id in ["a", "b", "c"] { #expect(begin(id, at: 0, from: id) == "ok") }
-        for id in ["d", "e", "f"] { #expect(begin(id, at: 0, from: "x") == "widget-cases 3600") }
+        for id in ["d", "e", "f"] { #expect(begin(id, at: 0, from: id) == "suspended") }
         #expect(begin("g", at: 0, from: "x", as: "ann") == "ok")
         #expect(begin("h", at: 0, from: "y", as: "ann") == "ok")
         #expect(begin("i", at: 0, from: "z", as: "ann") == "visitor-cases 600")

@@ -136,8 +136,11 @@ export class Chat {
   }
 
   #take(event) {
-    this.#setTrouble("stream", event.type === "trouble" && event.failures >= quietFailuresMax);
-    if (event.type === "over") return read("chat")?.case === this.#stream.chat.case ? this.ended() : this.#show();
+    // The stream of a suspended chat is refused until a supervisor has restored the case.
+    const chat = read("chat"), isSuspended = chat?.case === this.#stream.chat.case && chat.suspended;
+    if (isSuspended && event.type === "state") write("chat", { ...chat, suspended: false });
+    this.#setTrouble("stream", event.type === "trouble" && event.failures >= quietFailuresMax && !isSuspended);
+    if (event.type === "over") return chat?.case === this.#stream.chat.case ? this.ended() : this.#show();
     if (event.type === "typing") {
       if (event.name) showAgent(event.name);
       return this.#setTyping(true);
@@ -201,13 +204,15 @@ export class Chat {
     const state = this.#state, isLive = Boolean(state) && !state.hasEnded, last = lines.at(-1), person = find("#person");
     const isReply = line => line.mine === false, hasAILine = lines.some(line => line.isAI);
     const hasReply = lines.some(line => isReply(line) && !line.article && !line.titles.length);
-    const isWithAI = state ? state.isWithAI : Boolean(texts.aiAgent) && !hasReply;
+    const isSuspended = Boolean(read("chat")?.suspended), address = this.#confirmed[0]?.address;
+    const isWithAI = state ? state.isWithAI : Boolean(texts.aiAgent) && !hasReply && !isSuspended;
     const isHandedOver = isLive && !isWithAI && !hasReply && Boolean(texts.aiAgent || hasAILine);
     const isRinging = isHandedOver && (state.isStaffed ?? texts.repliesNow) && !document.body.matches(".waited");
-    const status = isRinging ? texts.ringing : isHandedOver ? texts.nobody : "";
+    const review = `${texts.suspended} ${address ? texts.willEmail.replace("{}", () => address) : ""}`.trim();
+    const status = isSuspended ? review : isRinging ? texts.ringing : isHandedOver ? texts.nobody : "";
     if (find("#hand-over").textContent !== status) find("#hand-over").textContent = status;
     document.body.classList.toggle("with-ai", isWithAI);
-    document.body.classList.toggle("unstaffed", isHandedOver && !isRinging);
+    document.body.classList.toggle("unstaffed", isSuspended || (isHandedOver && !isRinging));
     if (state && !state.isWithAI) endChoices();
     person.hidden = !isWithAI || last?.text === person.textContent;
     showCards({ hasChat, state, isSigned: Boolean(this.identity), hasReply, isWithAI, hasQuote: lines.some(line => line.article) });

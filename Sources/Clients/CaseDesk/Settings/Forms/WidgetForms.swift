@@ -99,7 +99,15 @@ extension SettingsData {
                 "widget-cases",
                 t("Limit for each widget"),
                 count(t("new cases an hour")),
-                hint: t("Signed-in customers don't count.")
+                hint: t(
+                    "Further ones wait in the Trash for review. Signed-in customers don't count."
+                )
+            ),
+            setting(
+                "suspended-cases",
+                t("Limit for messages that wait for review"),
+                count(t("suspended cases")),
+                hint: t("Further ones are refused. Each 64 kB of a message counts as one more.")
             ),
             setting("visitor-lines", t("Limit for each chat"), count(t("messages a minute"))),
             setting(

@@ -40,6 +40,12 @@ struct ProblemReports: Sendable {
             {
                 measured.append(Problem(.backup, "the latest changes are not in it"))
             }
+            let hasSuspended = context.shards.contains {
+                $0.isLeader && ($0.local?.machine.store.state.suspendedSize ?? 0) > 0
+            }
+            if hasSuspended {
+                measured.append(Problem(.suspendedCases, "they came above the limit widget-cases"))
+            }
             context.nodeProblems.update(
                 measured: measured,
                 hasWaitingMail: context.shards.contains {

@@ -48,8 +48,11 @@ extension GetRawRequest: CaseRequest {}
 
 extension CaseRead {
     func read(_ shard: ShardReader) throws -> Answer {
-        guard let record = try shard.record(id), CaseMachine.maySee(caller, record) else {
-            throw WireError.notFound
+        guard let record = try shard.record(id) else { throw WireError.notFound }
+        guard CaseMachine.maySee(caller, record) else {
+            // A visitor forgets a chat that is not found, but this one may yet be restored.
+            let waits = record.isSuspended && caller.isVisitor && caller.onlyCase == id
+            throw waits ? WireError.chatIsSuspended : WireError.notFound
         }
         return try answer(about: record, in: shard)
     }

@@ -47,7 +47,8 @@ extension ServiceContext {
     ) async throws -> Receipt {
         var (unblocked, blocked) = ("", "")
         if let id = command.target, let record = try await query(ReadRecord(id), of: shard),
-            record.spam != nil,
+            // No block put these two kinds there, and their address may be any blocked sender's.
+            let spam = record.spam, spam.reason != .suspended, spam.reason != .honeypot,
             case .success = CaseMachine.decide(record, command, at: clock.now()),
             case .unknown = try await query(ReadKey(scope, isClients: true), of: shard)
         {

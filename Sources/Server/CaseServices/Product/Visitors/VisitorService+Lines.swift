@@ -55,9 +55,11 @@ extension VisitorService {
                 if next.beginsWithLine { version = 1 }
             }
             guard let version else { continue }
+            let isSuspended = id == caller.onlyCase ? false : try await record(id).isSuspended
             return .with {
                 ($0.caseIDText, $0.version) = (id.description, version)
                 if id != caller.onlyCase { $0.token = access.text(context.tokenSeal) }
+                $0.suspended = isSuspended
             }
         }
         throw WireError.notFound
@@ -74,9 +76,11 @@ extension VisitorService {
         in shard: GroupRoute<ShardMachine>,
         readsFirst: Bool
     ) async throws -> UInt64? {
+        // The record comes first: no attempt can add the line after the case has closed.
+        let record = try await record(id)
+        // The shard would remember its refusal, and repeat it after the case is restored.
+        guard !record.isSuspended else { throw WireError.chatIsSuspended }
         if readsFirst {
-            // The record comes first: no attempt can add the line after the case has closed.
-            let record = try await record(id)
             switch try await context.query(ReadKey(scope), of: shard) {
             case .remembered(.accepted(let receipt)): return receipt.version
             case .remembered(.refused(.wrongStatus)): return nil
@@ -131,7 +135,7 @@ extension VisitorService {
                 new.assistantLimit = state.settings.aiChatWait
             }
             // A visitor may close their own case, so a follow-up counts as any new case does.
-            try count(new, as: scope, from: network)
+            new.spam = try await count(new, files: comment.files, as: scope, from: network)
             var command = context.command(
                 Self.intake(from: network),
                 target: nil,

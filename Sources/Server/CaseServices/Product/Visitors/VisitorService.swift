@@ -52,15 +52,18 @@ struct VisitorService: Sendable {
             request.identity.isEmpty
             ? nil
             : try await withDirectory { try await verify(request.identity, request.widget, $0) }
+        let wouldSuspend =
+            user == nil && context.visitorLimits.isUsedUp(widget: widget.name, state.settings)
         return .with {
             $0.signedAs = user?.subject ?? ""
             ($0.name, $0.colour, $0.greeting) = (widget.name, widget.colour, widget.greeting)
             ($0.privacyLink, $0.sites) = (widget.privacyLink, widget.sites)
             ($0.company, $0.language) = (state.companyName, state.settings.language)
-            ($0.repliesNow, $0.opensAtMs) = (outlook.repliesNow, outlook.opensAt?.rawValue ?? 0)
+            $0.repliesNow = outlook.repliesNow && !wouldSuspend
+            $0.opensAtMs = outlook.opensAt?.rawValue ?? 0
             $0.email = state.mailSender(for: widget.queue, writtenTo: [])?.address ?? ""
             $0.sendsEmail = state.mailFacts != nil && !$0.email.isEmpty
-            $0.aiAgent = state.assistantServes(widget.queue)
+            $0.aiAgent = state.assistantServes(widget.queue) && !wouldSuspend
             $0.hasArticles = state.articles.contains(where: \.isPublic)
             $0.lineBytesMax = UInt32(state.settings.visitorLineBytes)
         }
@@ -83,28 +86,32 @@ struct VisitorService: Sendable {
         guard !first.isEmpty else { throw WireError.invalid("text", "is required") }
         let scope = first.scope
         let shard = context.shard(of: scope)
-        let id: CaseID
+        let created: CaseReceipt
         // Read first: a repeated call must pass no limit, and must not grow the log.
         switch try await context.query(ReadKey(scope), of: shard) {
-        case .remembered(.accepted(let receipt)): id = receipt.id
+        case .remembered(.accepted(let receipt)): created = receipt
         case .otherContent: throw WireError(CaseRefusal.keyReused)
         case .remembered, .unknown:
             let uploader = Actor(id: first.visitor, role: .requester)
             let files = try context.files(request.files, of: uploader, in: shard)
-            var new = try await admit(first, from: network)
+            let admitted = try await admit(first, files: files, from: network)
+            var new = admitted.new
             // The setting `visitor-cases` counts the case itself.
             try context.chargeStorage(bytes: request.encodedBytes.count, to: .stranger(at: network))
             await context.runTriggers(on: &new)
+            new.spam = admitted.spam ?? new.spam
             var command = context.command(
                 Self.intake(isForm: request.form, from: network),
                 target: nil,
                 action: .create(new)
             )
             command.files = files
-            id = try await context.propose(.onCase(command, scope), to: shard).refusalAsError.get()
-                .id
+            created = try await context.propose(.onCase(command, scope), to: shard)
+                .refusalAsError.get()
         }
+        let id = created.id
         var receipt = VisitorReceipt.with { ($0.caseIDText, $0.version) = (id.description, 1) }
+        if created.status == .deleted { receipt.suspended = try await record(id).isSuspended }
         if !request.form {
             receipt.token = try await access(to: id, for: first.visitor, in: first.widget.name)
                 .text(context.tokenSeal)
@@ -142,12 +149,14 @@ struct VisitorService: Sendable {
         return .granted(.anonymous)
     }
 
-    /// Verifies the JWT, and counts the case against the limits.
+    /// Verifies the JWT, and counts the case against the limits. Returns the case, and its mark if
+    /// it must begin in the trash.
     private func admit(
         _ first: FirstMessage,
+        files: [Attachment] = [],
         from network: String,
         isPermit: Bool = false
-    ) async throws -> NewCase {
+    ) async throws -> (new: NewCase, spam: Spam?) {
         let identity =
             first.request.identity.isEmpty
             ? nil
@@ -155,25 +164,15 @@ struct VisitorService: Sendable {
                 try await verify(first.request.identity, first.request.widget, $0)
             }
         let new = try first.newCase(signed: identity)
-        try count(new, as: first.scope, from: network, isPermit: isPermit)
-        return new
-    }
-
-    func count(
-        _ new: NewCase,
-        as scope: IdempotencyScope,
-        from network: String,
-        isPermit: Bool = false
-    ) throws(WireError) {
-        let refusal = context.visitorLimits.admitCase(
-            scope.digest,
+        let spam = try await count(
+            new,
+            files: files,
+            as: first.scope,
             from: network,
-            widget: new.visitor?.widget ?? "",
-            signedAs: new.visitor?.signedAs ?? "",
-            isPermit: isPermit,
-            context.system.machine.state.settings
+            isHoneypot: first.request.honeypot,
+            isPermit: isPermit
         )
-        if let refusal { throw refusal }
+        return (new, spam)
     }
 
     private func verify(
@@ -213,9 +212,8 @@ struct VisitorService: Sendable {
         let record = try await record(id)
         let state = context.system.machine.state
         let access = SealedToken.chat(record, of: visitor, in: try state.requiredWidget(widget))
-        guard CaseMachine.maySee(access.actor(in: state), record),
-            access.expiresAt > context.clock.now()
-        else {
+        let isOpen = record.isSuspended || CaseMachine.maySee(access.actor(in: state), record)
+        guard isOpen, access.expiresAt > context.clock.now() else {
             throw WireError.notFound
         }
         return access

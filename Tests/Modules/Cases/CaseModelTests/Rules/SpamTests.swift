@@ -48,6 +48,31 @@ import Testing
         }
     }
 
+    @Test func aSuspendedCaseIsNotErasedUntilItIsReviewed() throws {
+        let record = try create {
+            $0.spam = Spam(reason: .suspended, source: "shop")
+            $0.firstMessage.text = String(repeating: "a", count: 130 << 10)
+        }.record
+        #expect(record.status == .deleted && record.timers.isEmpty && record.owner == nil)
+        #expect(record.suspendedSize == 3 && record.tags.contains("suspended"))
+        let later = Fixture.now + .days(400)
+        func step(_ action: CaseAction, by who: Fixture.Who, on record: CaseRecord) -> CaseRecord? {
+            CaseMachine.step(record, Fixture.command(action, by: who), at: later).value?.record
+        }
+        #expect(step(.erase(reason: "old"), by: .system, on: record) == nil)
+        #expect(step(.markSpam, by: .agent, on: record) == nil)
+        let erased = try #require(step(.erase(reason: "asked"), by: .supervisor, on: record))
+        let marked = try #require(step(.markSpam, by: .supervisor, on: record))
+        #expect(marked.timers == [CaseTimer(at: later + .days(30), kind: .erase)])
+        #expect(step(.markSpam, by: .supervisor, on: marked) == nil)
+        #expect(step(.restore, by: .supervisor, on: marked)?.status == .new)
+        let restored = try #require(step(.restore, by: .supervisor, on: record))
+        #expect(restored.status == .new && restored.spam == nil && restored.waitsSince == later)
+        for reviewed in [erased, marked, restored] {
+            #expect(!reviewed.isSuspended && !reviewed.tags.contains("suspended"))
+        }
+    }
+
     @Test func aCaseThatSomebodyWorksOnIsNoSpam() throws {
         let record = try create { ($0.asOwner, $0.assistantLimit) = (true, nil) }.record
         #expect(record.status == .open && record.spam == nil)

@@ -191,7 +191,8 @@ enum LifecyclePage {
         case .notForSupervisors: "If escalated to a supervisor, only by a supervisor."
         case .due, .dueAtSweep: "When it is due."
         case .closedBeforeBoundary: "In the nightly run."
-        case .trashTimeOver: "After \(CaseLimits.trashTime.milliseconds / 86_400_000) days."
+        case .trashTimeOver:
+            "After \(CaseLimits.trashTime.milliseconds / 86_400_000) days, unless it is suspended."
         case .ownDetailsOnly: "Only the title and their contact details."
         case .addressAndNameOnly: "Only their name and a first address, unless signed in."
         case .contactStays: "An AI agent can't change contact details."
@@ -204,6 +205,7 @@ enum LifecyclePage {
         case .once: "Once."
         case .notAlertedYet: "Once for each reason."
         case .undoesSpam: "For ten minutes after Spam."
+        case .suspended: "Only if it is suspended."
         case .notErased: "Unless it is erased."
         case .carriesMessage, .linkByStaff, .unread, .hasOpenAlert, .noNotes: nil
         }
