@@ -18,7 +18,7 @@ package struct FormPart: Sendable {
 }
 
 extension FormPart {
-    private static let partsMax = 200
+    static let partsMax = 200
     private static let headBytesMax = 4_096
     /// The limit of RFC 2046.
     private static let boundaryBytesMax = 70
@@ -104,7 +104,7 @@ extension FormPart {
         bytes.lazy.map { (0x41...0x5A).contains($0) ? $0 | 0x20 : $0 }
     }
 
-    private static func malformed(_ reason: String) -> HTTPError {
+    static func malformed(_ reason: String) -> HTTPError {
         HTTPError(.badRequest, message: "the form \(reason)")
     }
 }

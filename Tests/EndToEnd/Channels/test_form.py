@@ -38,6 +38,25 @@ def sam(node):
     return node.ctl("token", "issue", "sam")[0]["secret"]
 
 
+def test_a_listed_site_posts_under_a_strict_referrer_policy_and_by_fetch(node, browser, sam, site):
+    node.ctl("widget", "add", "shop", "--site", site.shop)
+    site.page = f"""<meta name=referrer content=no-referrer><form method=post action={node.address}/form/shop>
+        <input name=email value=ann@example.net><input name=message value="My lamp flickers"><button>Send</button></form>"""
+    visitor = browser.new_context().new_page()
+    visitor.goto(site.shop)
+    statuses = visitor.evaluate("""async () => {
+        const form = document.forms[0], fields = message => ({ email: "ann@example.net", message, next: location.href });
+        const posts = [{ body: new FormData(form) }, { body: new URLSearchParams(fields("Encoded")) }, { body: new URLSearchParams() },
+            { body: JSON.stringify(fields("JSON")), headers: { "Content-Type": "application/json" } }];
+        return Promise.all(posts.map(async post => (await fetch(form.action, { method: "POST", ...post })).status));
+    }""")
+    assert statuses == [200, 200, 400, 200]
+    visitor.locator("[name=message]").fill("It smokes too")
+    visitor.get_by_role("button").click()
+    expect(visitor.locator("h1")).to_have_text("Thank you")
+    assert len(node.ctl("case", "list", token=sam)) == 4
+
+
 def test_an_admin_sets_chat_and_form_up_without_a_terminal(node, browser, sam, site):
     admin = Screen(browser, node.link("sam"))
     page, preview = admin.page, admin.page.frame_locator("[data-preview]")

@@ -126,6 +126,89 @@ import Testing
         }
     }
 
+    @Test func aListedSitePostsByScriptAndUnderAnyReferrerPolicy() async throws {
+        try await withCentre { centre, node in
+            let (site, allowed) = ("https://www.example.com", "Access-Control-Allow-Origin")
+            try await node.ctl("widget set shop --site \(site)")
+            func post(_ text: String, _ headers: [String: String]) async throws -> TestResponse {
+                let fields = [
+                    "email": "ann@kund.example", "message": text, "next": "\(site)/thanks",
+                ]
+                return try await node.post("/form/shop", fields, headers: headers)
+            }
+            let hidden = try await post(
+                "Private",
+                ["Origin": "null", "Sec-Fetch-Mode": "navigate"]
+            )
+            check(hidden["Location"], is: "\(site)/thanks")
+            for (name, value) in [("Sec-Fetch-Mode", "cors"), ("Accept", "*/*")] {
+                let sent = try await post("By \(name)", ["Origin": site, name: value])
+                check(sent.status == 200 && sent[allowed] == site, sent.text)
+                check(try await centre.show(sent.json["case"].text)["title"].text, is: "By \(name)")
+            }
+            let empty = try await post("", ["Origin": site, "Accept": "application/json"])
+            check(empty.status == 400 && empty[allowed] == site, empty.text)
+            check(try empty.json["fields"], is: ["message": "This field is required."])
+            let other = try await post("Copied", ["Origin": "https://x.example", "Accept": "*/*"])
+            check(other.status == 403 && other[allowed] == nil, other.text)
+
+            let asked = ["Origin": site, "Access-Control-Request-Headers": "content-type"]
+            let preflight = try await node.request(.options, "/form/shop", headers: asked)
+            check(preflight[allowed], is: site)
+            check(preflight["Access-Control-Allow-Headers"], is: "content-type")
+            func post(json: String) async throws -> TestResponse {
+                let headers = ["Origin": site, "Content-Type": "application/json"]
+                return try await node.request(
+                    .post,
+                    "/form/shop",
+                    headers: headers,
+                    body: Array(json.utf8)
+                )
+            }
+            let sent = try await post(
+                json:
+                    #"{"email":"a@kund.example","message":"Dark","order":1042,"rooms":["hall"],"x":null,"yes":true}"#
+            )
+            check(
+                try await centre.history(sent.json["case"].text)[0]["text"],
+                is: "Dark\n\norder: 1042\nrooms: [\"hall\"]\nyes: true"
+            )
+            let broken = try await post(json: "{")
+            check(broken.status == 400 && broken[allowed] == site, broken.text)
+            check(try await centre.ctl("case list").items.count, is: 4)
+        }
+    }
+
+    @Test func noFieldIsDroppedSilentlyAndTheHoneypotFillsTheTrash() async throws {
+        try await withCentre { centre, node in
+            let fields = [
+                "email": "ann@kund.example", "message": "Dark", "Token number": "17",
+                "_order": "1042", "annonce": "Lamp", "next": "Call me", "password": "hunter2",
+                "csrf_token": "abc", "_gotcha": "",
+            ]
+            let json = ["Accept": "application/json"]
+            let id = try await node.post("/form/shop", fields, headers: json).json["case"].text
+            let lines = [
+                "Dark", "", "Token number: 17", "_order: 1042", "annonce: Lamp", "next: Call me",
+                "csrf_token: (not stored)", "password: (not stored)",
+            ]
+            check(try await centre.history(id)[0]["text"].text, is: lines.joined(separator: "\n"))
+            let onlySecret = ["email": "ann@kund.example", "csrf_token": "abc"]
+            check(try await node.post("/form/shop", onlySecret).status, is: 400)
+
+            let robot = Session(node)
+            try await robot.visit("/form/shop")
+            let honeypot = try require(robot.find("form [hidden] input")["name"])
+            let filled = ["email": "x@spam.example", "message": "Pills", honeypot: "Pills"]
+            let spam = try await node.post("/form/shop", filled, headers: json).json["case"].text
+            let shown = try await centre.show(spam)
+            check(
+                [shown["status"].text, shown["spam"]["reason"].text],
+                is: ["deleted", "honeypot"]
+            )
+        }
+    }
+
     @Test func aVisitorIsLimitedByAnAddressThatOnlyATrustedProxyCanName() async throws {
         try await withCentre { centre, node in
             func proxy(

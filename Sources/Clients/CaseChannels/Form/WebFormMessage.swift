@@ -15,14 +15,22 @@ struct WebFormMessage: Sendable {
     static let messageBytesMax = CaseLimits.textBytesMax
     /// The name of the button that asks for articles instead of sending.
     static let lookUpField = "_suggest"
+    /// The name of the field that people can't see, and that programs fill in. Form services use
+    /// the same name, so a site that moves from one keeps its honeypot.
+    static let honeypotField = "_gotcha"
     static let filesMax = 10
     /// The size limit of all files together. The node holds them in memory until they are stored.
     static let fileBytesMax = 20 << 20
     /// The size limit of the name and of the subject.
     private static let lineBytesMax = RequestLimits.nameBytesMax
     /// Parts of the names of fields that a site's own form has for its own protection.
-    private static let technicalWords = [
-        "token", "csrf", "nonce", "captcha", "turnstile", "password",
+    private static let protectionWords = ["csrf", "xsrf", "captcha", "turnstile"]
+    /// The whole names of other such fields, in the common web frameworks.
+    private static let protectionNames: Set<String> = [
+        "_token", "authenticity_token", "form_token", "__requestverificationtoken", "_wpnonce",
+    ]
+    private static let passwordEndings = [
+        "password", "password]", "password_confirmation", "passwd", "pwd", "passwort", "lösenord",
     ]
     /// The same message counts as one within this time.
     private static let repeatSeconds: TimeInterval = 3_600
@@ -33,6 +41,7 @@ struct WebFormMessage: Sendable {
     private(set) var next = ""
     /// True if the visitor asked for articles, and has not sent the message yet.
     private(set) var isLookUp = false
+    private var isHoneypot = false
     var errors: [Field: String] = [:]
     /// A refusal that concerns no single field.
     var refusal: String?
@@ -40,12 +49,17 @@ struct WebFormMessage: Sendable {
     init() {}
 
     /// A site's own form may have further fields, such as an order number. They become the last
-    /// lines of the message, so that nothing is lost.
-    init(_ parts: [FormPart]) {
+    /// lines of the message, so that nothing is lost. Of a secret, the line has only the name.
+    /// `t` is the language of staff.
+    init(_ parts: [FormPart], _ t: Language) {
         var further: [String] = []
+        // These lines say nothing, so they alone make no message.
+        var remarks: [String] = []
         for part in parts {
             if let fileName = part.fileName {
-                if !fileName.isEmpty { files.append(part) }
+                var file = part
+                if fileName.isEmpty { file.fileName = "file" }
+                if !fileName.isEmpty || part.content.readableBytes > 0 { files.append(file) }
                 continue
             }
             let name = part.name.lowercased()
@@ -55,16 +69,27 @@ struct WebFormMessage: Sendable {
                 field != .files, texts[field] == nil
             {
                 texts[field] = text
-            } else if name == "next" {
+            } else if name == "next", next.isEmpty, text.utf8.starts(with: "http".utf8) {
                 next = text
             } else if name == Self.lookUpField {
                 isLookUp = true
-            } else if !name.hasPrefix("_"), !Self.technicalWords.contains(where: name.contains) {
+            } else if name == Self.honeypotField {
+                isHoneypot = true
+                remarks.append("\(part.name): \(text)")
+            } else if Self.isSecret(name) {
+                remarks.append("\(part.name): \(t("(not stored)"))")
+            } else {
                 further.append("\(part.name): \(text)")
             }
         }
-        texts[.message] = [self[.message], further.joined(separator: "\n")]
+        guard !self[.message].isEmpty || !further.isEmpty else { return }
+        texts[.message] = [self[.message], (further + remarks).joined(separator: "\n")]
             .filter { !$0.isEmpty }.joined(separator: "\n\n")
+    }
+
+    private static func isSecret(_ name: String) -> Bool {
+        protectionNames.contains(name) || protectionWords.contains { name.contains($0) }
+            || passwordEndings.contains { name.hasSuffix($0) }
     }
 
     subscript(field: Field) -> String { texts[field] ?? "" }
@@ -122,7 +147,7 @@ struct WebFormMessage: Sendable {
         case _ where error.kind == .visitorLimit:
             let minutes = Int(error.retryAfter?.components.seconds ?? 0) / 60 + 1
             let reason =
-                error.field == "visitor-cases"
+                ["visitor-cases", "requester-budget"].contains(error.field)
                 ? t("Too many messages have come from your network.")
                 : t("We are getting more messages than we can take.")
             refusal =
@@ -162,6 +187,7 @@ struct WebFormMessage: Sendable {
             ($0.widget, $0.form, $0.language) = (widget, true, language)
             ($0.name, $0.address) = (self[.name], self[.email])
             ($0.subject, $0.text) = (self[.subject], self[.message])
+            $0.honeypot = isHoneypot
             $0.key = Hex.encode(
                 SHA256Digest(hashing: Array(content.joined(separator: "\0").utf8)).bytes
             )

@@ -5,6 +5,24 @@ import Primitives
 import Translations
 import WebPages
 
+/// Tells a script that its message is stored.
+struct WebFormReceipt: Encodable {
+    /// Nil for a repeat whose case is not known.
+    let `case`: String?
+    /// A sentence for the visitor.
+    let message: String
+}
+
+/// Tells a script why its message was not stored.
+struct WebFormRefusal: Encodable {
+    /// Sentences for the visitor.
+    let error: String
+    /// The mistakes, by the names of their fields.
+    var fields: [String: String] = [:]
+    /// The queue's email address, as another way to reach the company. May be empty.
+    let email: String
+}
+
 /// The pages of a web form. They work without their script, which only suggests articles.
 struct WebFormPage {
     static let assets = Assets(
@@ -17,6 +35,8 @@ struct WebFormPage {
     let t: Language
     /// Has only the name if the cluster did not respond.
     let widget: WidgetFacts
+    /// True if a script has posted the form, and gets JSON instead of a page.
+    var isForScript = false
 
     var path: String { "/form/\(widget.name)" }
     private var card: CustomerCard {
@@ -39,9 +59,13 @@ struct WebFormPage {
         let (count, size) = (WebFormMessage.filesMax, WebFormMessage.fileBytesMax >> 20)
         // A browser lets no page fill a file input.
         let again = message.files.isEmpty ? "" : t("Choose your files again.") + " "
+        // `hidden` keeps the field from screen readers, the keyboard and autofill too.
+        let honeypot: HTML = """
+            <div hidden><input name="\(WebFormMessage.honeypotField)" tabindex="-1" autocomplete="off"></div>
+            """
         let content: HTML = """
             <p id="greeting" data-usual="\(t("Write to us, and we will reply by email."))">\(greeting)</p>\(refusal(of: message))
-            <form method="post" action="\(path)" enctype="multipart/form-data">\(next)
+            <form method="post" action="\(path)" enctype="multipart/form-data">\(next)\(honeypot)
             \(field(.name, t("Name"), of: message, #"autocomplete="name""#))
             \(field(.email, t("Email address"), of: message, #"type="email" autocomplete="email" required"#))
             \(field(.subject, t("Subject"), of: message, #"autocomplete="off""#))
@@ -52,12 +76,33 @@ struct WebFormPage {
         return response(t("Contact us"), content, status: status, hasScript: widget.hasArticles)
     }
 
-    func thanks(caseID: CaseID?) -> Response {
+    /// Says that the message is stored, and what happens next.
+    func confirmation(isSuspended: Bool) -> String {
+        isSuspended
+            ? t(
+                "We are getting more messages than usual. Yours is saved and waits for review, so a reply may take a long time."
+            )
+            : t("We have received your message, and will reply by email.")
+    }
+
+    /// Gives a refused message back in the form, or tells a script why it was refused.
+    func refuse(_ message: WebFormMessage, status: HTTPResponse.Status) throws -> Response {
+        guard isForScript else { return form(message, status: status) }
+        let sentences = [t("Your message has not been sent yet."), message.refusal]
+        let refusal = WebFormRefusal(
+            error: sentences.compactMap(\.self).joined(separator: " "),
+            fields: Dictionary(uniqueKeysWithValues: message.errors.map { ($0.rawValue, $1) }),
+            email: widget.email
+        )
+        return try Response(json: refusal, status: status)
+    }
+
+    func thanks(caseID: CaseID?, isSuspended: Bool) -> Response {
         let number = caseID.map {
             "<p>\(t.markup("Your case number is \("<b>\($0)</b>" as HTML)."))</p>" as HTML
         }
         let content: HTML = """
-            <p role="status">\(t("We have received your message, and will reply by email."))</p>\(number)
+            <p role="status">\(confirmation(isSuspended: isSuspended))</p>\(number)
             <p><a href="\(path)">\(t("Send another message"))</a></p>
             """
         return response(t("Thank you"), content, status: .ok)

@@ -30,9 +30,28 @@ extension ChannelRoutes {
             // The message is stored, whether or not the cluster responds now.
             let (page, error) = try await formPage(request, context)
             if let error, error.code == .notFound { return failure(error, on: page) }
-            return page.thanks(caseID: CaseID(try FormValues(query: request)["case"]))
+            let query = try FormValues(query: request)
+            let thanks = page.thanks(
+                caseID: CaseID(query["case"]),
+                isSuspended: !query["suspended"].isEmpty
+            )
+            return thanks.shared(with: request, by: page.widget)
         }
-        router.post("form/:name") { request, context in try await submit(request, context) }
+        router.post("form/:name") { request, context in
+            let (found, error) = try await formPage(request, context)
+            var page = found
+            page.isForScript = request.isFromScript
+            return try await submit(request, on: page, after: error)
+                .shared(with: request, by: page.widget)
+        }
+        router.on("form/:name", method: .options) { request, context in
+            let widget = try await formPage(request, context).0.widget
+            let headers: HTTPFields = [
+                .accessControlAllowMethods: "POST",
+                .accessControlAllowHeaders: request.headers[.accessControlRequestHeaders] ?? "",
+            ]
+            return Response(status: .noContent, headers: headers).shared(with: request, by: widget)
+        }
         router.post("form/:name/suggestions") { request, _ in
             try await HTTP1Connection.withBody(of: request, upTo: Self.suggestionBytesMax) { body in
                 let text = try FormValues(decoding: Array(body.readableBytesView))["text"]
@@ -70,36 +89,42 @@ extension ChannelRoutes {
             : page.failure(WebFormMessage.unavailable(page.t), status: .serviceUnavailable)
     }
 
-    private func submit(_ request: Request, _ context: BasicRequestContext) async throws -> Response
-    {
+    /// `error` says why the page has no widget.
+    private func submit(
+        _ request: Request,
+        on page: WebFormPage,
+        after error: CaseClientError?
+    ) async throws -> Response {
         let type = request.headers[.contentType] ?? ""
         let mayHaveFiles = FormPart.isMultipart(type)
         let bytesMax = mayHaveFiles ? Self.formBytesMax : Self.fieldBytesMax
         let length = request.headers[.contentLength].flatMap { Int($0) } ?? 0
         let isCut = mayHaveFiles && length > bytesMax
         func respond(to body: ByteBuffer) async throws -> Response {
-            let parts = try FormPart.all(in: body, contentType: type, isCut: isCut)
+            let parts =
+                try !mayHaveFiles && FormPart.isJSON(body)
+                ? FormPart.all(inJSON: body)
+                : FormPart.all(in: body, contentType: type, isCut: isCut)
             let fieldBytes = parts.reduce(0) {
                 $0 + ($1.fileName == nil ? $1.content.readableBytes : 0)
             }
             guard fieldBytes <= Self.fieldBytesMax else { throw HTTPError(.contentTooLarge) }
-            var message = WebFormMessage(parts)
-            let (page, error) = try await formPage(request, context)
-            if let error { return refuse(message, for: error, on: page) }
-            if message.isLookUp { return await lookUp(message, on: page) }
+            var message = WebFormMessage(parts, Language.named(page.widget.language) ?? page.t)
+            if let error { return try refuse(message, for: error, on: page) }
+            if message.isLookUp { return try await lookUp(message, on: page) }
             message.check(page.t)
             if isCut {
                 message.rejectFiles(page.t)
-                return page.form(message, status: .contentTooLarge)
+                return try page.refuse(message, status: .contentTooLarge)
             }
-            guard isAllowed(request, by: page.widget) else {
+            guard request.isAllowed(by: page.widget) else {
                 message.refusal = page.t(
                     "It came from a site that we don't know. Check it, and send it from here."
                 )
-                return page.form(message, status: .forbidden)
+                return try page.refuse(message, status: .forbidden)
             }
-            return message.isValid
-                ? await begin(message, on: page) : page.form(message, status: .badRequest)
+            guard message.isValid else { return try page.refuse(message, status: .badRequest) }
+            return try await begin(message, on: page)
         }
         do {
             return try await HTTP1Connection.withBody(
@@ -109,7 +134,6 @@ extension ChannelRoutes {
                 respond
             )
         } catch let error as HTTPError {
-            let page = try await formPage(request, context).0
             let text =
                 [.serviceUnavailable, .tooManyRequests].contains(error.status)
                 ? page.t(
@@ -118,43 +142,53 @@ extension ChannelRoutes {
                 : page.t(
                     "Your message is too large or incomplete. Go back to change it, and send it again."
                 )
-            var response = page.failure(text, status: error.status)
+            let refusal = WebFormRefusal(error: text, email: page.widget.email)
+            var response =
+                try page.isForScript
+                ? Response(json: refusal, status: error.status)
+                : page.failure(text, status: error.status)
             response.headers[.retryAfter] = error.headers[.retryAfter]
             return response
         }
     }
 
     /// Gives the form back with its text, and with the articles that match it.
-    private func lookUp(_ message: WebFormMessage, on page: WebFormPage) async -> Response {
+    private func lookUp(_ message: WebFormMessage, on page: WebFormPage) async throws -> Response {
         do throws(CaseClientError) {
             let found = try await articles(matching: message[.subject] + "\n" + message[.message])
             return page.form(message, suggested: found.articles)
         } catch {
-            return refuse(message, for: error, on: page)
+            return try refuse(message, for: error, on: page)
         }
     }
 
-    private func begin(_ message: WebFormMessage, on page: WebFormPage) async -> Response {
-        var thanks = "\(page.path)/sent"
+    private func begin(_ message: WebFormMessage, on page: WebFormPage) async throws -> Response {
+        var receipt: VisitorReceipt?
         do throws(CaseClientError) {
-            let receipt = try await client.visitors.begin(
+            receipt = try await client.visitors.begin(
                 message.request(to: page.widget.name, language: page.t.code, now: now()),
                 attaching: message.files.map { ($0.fileName ?? "", Array(buffer: $0.content)) },
                 options: .forVisitor()
             )
-            thanks += "?case=\(receipt.caseID)"
         } catch {
             // The key stands for the content, so a key that is in use has stored this message.
-            guard error.kind == .keyReused else { return refuse(message, for: error, on: page) }
+            guard error.kind == .keyReused else { return try refuse(message, for: error, on: page) }
         }
-        return .redirect(to: page.widget.lists(message.next) ? message.next : thanks)
+        let (id, isSuspended) = (receipt.map { "\($0.caseID)" }, receipt?.suspended == true)
+        guard !page.isForScript else {
+            let words = page.confirmation(isSuspended: isSuspended)
+            return try Response(json: WebFormReceipt(case: id, message: words))
+        }
+        if page.widget.lists(message.next) { return .redirect(to: message.next) }
+        let query = id.map { "?case=\($0)" + (isSuspended ? "&suspended=yes" : "") } ?? ""
+        return .redirect(to: "\(page.path)/sent\(query)")
     }
 
     private func refuse(
         _ message: WebFormMessage,
         for error: CaseClientError,
         on page: WebFormPage
-    ) -> Response {
+    ) throws -> Response {
         var message = message
         message.reject(error, page.t)
         let status: HTTPResponse.Status =
@@ -165,19 +199,48 @@ extension ChannelRoutes {
             case .resourceExhausted: .tooManyRequests
             default: .serviceUnavailable
             }
-        var response = page.form(message, status: status)
+        var response = try page.refuse(message, status: status)
         response.headers[.retryAfter] = error.retryAfter.map { "\($0.components.seconds + 1)" }
         return response
     }
+}
 
-    /// False if a browser posts for a site that is not listed. Such a site could let its visitors'
-    /// browsers send spam, each from another address. A program sends no `Origin`, and has one address.
-    private func isAllowed(_ request: Request, by widget: WidgetFacts) -> Bool {
-        guard let origin = request.headers[.origin] else { return true }
-        let site = HTTPField.Name("Sec-Fetch-Site").flatMap { request.headers[$0] }
-        let host = request.head.authority ?? ""
-        return site == "same-origin" || ["http://\(host)", "https://\(host)"].contains(origin)
-            || widget.lists(origin)
+extension Request {
+    private func header(_ name: String) -> String? { HTTPField.Name(name).flatMap { headers[$0] } }
+
+    /// False if a browser posts for a site that is not listed, such as one that has copied the form.
+    ///
+    /// A program sends no `Origin`. A page with a strict referrer policy sends `null` and nothing
+    /// else that names it, so only the limits hold those two back.
+    fileprivate func isAllowed(by widget: WidgetFacts) -> Bool {
+        guard let origin = headers[.origin], origin != "null" else { return true }
+        let host = head.authority ?? ""
+        return header("Sec-Fetch-Site") == "same-origin"
+            || ["http://\(host)", "https://\(host)"].contains(origin) || widget.lists(origin)
+    }
+
+    /// True for a post that asks for JSON, and for `fetch`, which would fail at a redirect to `next`.
+    fileprivate var isFromScript: Bool {
+        let accepted = headers[.accept] ?? ""
+        if (accepted + (headers[.contentType] ?? "")).contains("application/json") { return true }
+        if let mode = header("Sec-Fetch-Mode") { return mode != "navigate" }
+        // A browser names the mode only to a host with TLS.
+        return accepted == "*/*" && (headers[.origin] ?? "null") != "null"
+    }
+}
+
+extension Response {
+    /// Lets the script of a page whose posts are taken read the response (CORS). The form reads no
+    /// cookie, so a script that sends its credentials learns no more.
+    fileprivate func shared(with request: Request, by widget: WidgetFacts) -> Response {
+        guard let origin = request.headers[.origin], request.isAllowed(by: widget) else {
+            return self
+        }
+        var response = self
+        response.headers[.accessControlAllowOrigin] = origin
+        if origin != "null" { response.headers[.accessControlAllowCredentials] = "true" }
+        response.headers[.accessControlExposeHeaders] = "Retry-After"
+        return response
     }
 }
 

@@ -35,6 +35,18 @@ import WebPages
     }
 
     /// A search that began again at each near miss would need hours.
+    @Test(.timeLimit(.minutes(1))) func hostileJSONCostsLinearTime() throws {
+        func parts(_ start: String, _ unit: String, _ end: String) throws -> [FormPart] {
+            let middle = String(repeating: unit, count: (1 << 20) / unit.utf8.count)
+            return try FormPart.all(inJSON: ByteBuffer(string: "{\"a\":\(start)\(middle)\(end)}"))
+        }
+        #expect(throws: (any Error).self) { try parts("[", "[1],", "1]") }
+        #expect(try parts("\"", "\\\",[", "\"").count == 1)
+        #expect(try parts("\"", "\\u00e5", "\"").count == 1)
+        #expect(throws: (any Error).self) { try parts("", "[", "") }
+        #expect(throws: (any Error).self) { try parts("", "9", "x") }
+    }
+
     @Test(.timeLimit(.minutes(1))) func nearMissesOfTheBoundaryCostLinearTime() throws {
         let content = String(repeating: "\r\n--", count: 1 << 20)
         #expect(
