@@ -5,8 +5,8 @@ import Testing
 
 /// A customer of each kind uses up their budget, and then the others do their tasks.
 @Suite(.short) struct CustomerBudgetTests {
-    /// With it, 1 MB lasts for 35 requests.
-    private let long = String(repeating: "word ", count: 6_000)
+    /// With it, 1 MB lasts for 34 requests.
+    private let long = String(repeating: "word ", count: 2_000)
 
     private func withSmallBudget(_ body: (Office, TestNode) async throws -> Void) async throws {
         try await withOffice(largeLog: true) { office, node in
@@ -48,6 +48,7 @@ import Testing
             check(try await drain(node, "Cases/Create", ["message": "Hi"], as: other) <= 1)
 
             let page = try await node.signIn("eve")
+            try await page.visit("/my/new")
             try await page.press("Send", ["Subject": "Dark", "How can we help?": long])
             page.see("Too many requests.")
             check(try page.field("Subject").value, is: "Dark")
@@ -92,7 +93,7 @@ import Testing
             }
             check([statuses[32], statuses[36]], is: [303, 429])
             let line: JSON = ["text": .string(String(long.prefix(4_000)))]
-            check(try await drain(node, "Visitors/Send", line, as: visitor) < 30)
+            check(try await drain(node, "Visitors/Send", line, as: visitor) < 10)
         }
     }
 

@@ -81,7 +81,7 @@ extension ClusterSettings {
             "requester-budget",
             "a number from 1 to 1000000",
             "2",
-            "Megabytes an hour that each requester may send on a node, without attachments. A change counts as at least 1 kB, a new case as 33.",
+            "Megabytes an hour that each requester may store on a node, without attachments. A change counts as 1 kB and three times its text, a new case as 33 kB.",
             { String($0.requesterBudget) },
             { assign(rate($1), to: &$0.requesterBudget) }
         ),

@@ -16,6 +16,9 @@ extension ServiceContext {
     private static let dearCost: Int64 = 10
     /// The least charge for a request that may be stored, in KiB: its idempotency key and its entries.
     private static let keyKibibytes: Int64 = 1
+    /// A request's bytes count this many times: in the log, in the case's history and in the search
+    /// index.
+    private static let copies = 3
     /// The further charge for a new case, in KiB. It is more than the case takes on disk, because
     /// each one takes an agent's time.
     private static let caseKibibytes: Int64 = 32
@@ -59,17 +62,22 @@ extension ServiceContext {
         guard !actor.isVisitor || SealedToken.permits(call.path, toVisitor: actor) else {
             throw .forbidden(actor.role, needs: "a token that is not a visitor's")
         }
+        try chargeCall(isDear: Self.dearMethods.contains(call.path), to: actor)
+        if actor.role == .requester {
+            call.countRequest(in: customerRequests, for: actor.payer.name)
+        }
+    }
+
+    /// Charges one call against the caller's rate.
+    func chargeCall(isDear: Bool, to actor: Actor) throws(WireError) {
         let settings = system.machine.version.state.settings
-        let cost = Self.dearMethods.contains(call.path) ? Self.dearCost : 1
+        let cost = isDear ? Self.dearCost : 1
         let rate = actor.role == .requester ? settings.requesterRate : settings.staffRate
         var payer = actor.payer
         // Each chat has a rate of its own, so that one can't stall the others of its network.
         if actor.isVisitor { payer.name = actor.id.rawValue }
         if let wait = budgets.calls.charge(cost, to: payer, of: rate) {
             throw .tooManyCalls(retryAfterMilliseconds: wait)
-        }
-        if actor.role == .requester {
-            call.countRequest(in: customerRequests, for: actor.payer.name)
         }
     }
 
@@ -80,7 +88,8 @@ extension ServiceContext {
         isNewCase: Bool = false,
         to payer: Budget.Payer
     ) throws(WireError) {
-        let cost = Int64(bytes >> 10) + Self.keyKibibytes + (isNewCase ? Self.caseKibibytes : 0)
+        let size = Int64((bytes * Self.copies) >> 10)
+        let cost = size + Self.keyKibibytes + (isNewCase ? Self.caseKibibytes : 0)
         let amount = system.machine.state.settings.requesterBudget << 10
         guard let wait = budgets.storage.charge(cost, to: payer, of: amount) else { return }
         // Clients don't retry this code, so the customer learns of the refusal at once.

@@ -42,8 +42,8 @@ struct AccessService: Sendable {
         context.serveAnybody(&router, AccessMethods.describeLink) { request, _ in
             try await describeLink(request)
         }
-        context.serveAnybody(&router, AccessMethods.openLink) { request, _ in
-            try await openLink(request)
+        context.serveAnybody(&router, AccessMethods.openLink) { request, call in
+            try await openLink(request, from: context.callerNetwork(call))
         }
     }
 
@@ -144,7 +144,10 @@ struct AccessService: Sendable {
         }
     }
 
-    @Sendable private func openLink(_ request: OpenLinkRequest) async throws -> SignInToken {
+    @Sendable private func openLink(
+        _ request: OpenLinkRequest,
+        from network: String
+    ) async throws -> SignInToken {
         // This node may not know yet of a sign-out, an erasure or a new key.
         try await context.catchUpDirectory()
         let (state, now) = (context.system.machine.state, context.clock.now())
@@ -155,6 +158,9 @@ struct AccessService: Sendable {
             return .with { $0.token = request.secret }
         }
         guard link.isValid(at: now, in: state) else { throw WireError.unauthenticated }
+        // The claim is written to the log even if the link has been used.
+        let holder = Actor(id: link.holder, role: .requester, origin: network)
+        try context.chargeCall(isDear: true, to: holder)
         let name = Hex.encode(SHA256Digest(hashing: link.encodedBytes).bytes)
         let claim = ShardRequest.claim(
             key: name,

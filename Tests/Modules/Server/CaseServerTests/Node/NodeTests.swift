@@ -18,6 +18,7 @@ import Testing
 
     @Test func aHistoryOfHiddenAndLargeEntriesIsReadToItsEnd() async throws {
         let node = try await RunningNode.start(in: temporary)
+        try await node.set("requester-budget", to: "100")
         let supervisor = try await node.add("sanna", .supervisor)
         let requester = try await node.add("rolf", .requester)
         let id = try await node.create("hello", token: requester).caseIDText
