@@ -50,7 +50,7 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
         mail = letter(f"Återköp {encoding} {CARD}", f"{'å' * 65} {CARD} CVV 737", cte=encoding, charset="latin-1")
         mail.add_alternative(f"<p>Card <b>{CARD.replace(' ', '&nbsp;')}</b></p>", subtype="html", cte=encoding)
         cases.append(submit(cluster, ctl, "mail", mail))
-    cases.append(submit(cluster, ctl, "chat", transcript(f"Here:\n{CARD}") | {"chatID": "c1", "unknown": int(CARD.replace(" ", ""))}))
+    cases.append(submit(cluster, ctl, "chat", transcript(f"Here:\n{CARD}") | {"chatID": "c1", "cardNumber": int(CARD.replace(" ", ""))}))
     cases.append(submit(cluster, ctl, "call", {"callID": "p1", "direction": "inbound", "callerNumber": "+46701740612", "dialledNumber": "+46812345678",
                                                "startedAt": "2026-03-02T08:10:00Z", "summary": f"Read out {CARD}"}))
     cluster.ctl("admin", "widget", "add", "shop", "--site", "https://shop.example.com")
@@ -64,8 +64,7 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
     assert len(forms) == 2
     typed = ctl("case", "create", "--message", CARD, "--requester-address", "cia@kund.example", "--as-owner")[0]["id"]
     ctl("case", "note", typed, CARD)
-    ctl("case", "comment", typed, CARD)
-    ctl("case", "update", typed, "--title", f"Refund {CARD}", "--field", f"card={CARD}")
+    ctl("case", "update", typed, "--title", f"Refund {CARD}", "--field", f"card={CARD.replace(' ', '')}")
     ctl("customer", "set", "cia@kund.example", "--note", CARD)
     for case in [*cases, *forms, chat["id"], typed]:
         assert MASKED in ctl("case", "history", case)[0]["text"], case
@@ -82,6 +81,9 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
         assert holders(cluster, MASKED.encode(), folder), f"{folder} can't be searched"
         assert not holders(cluster, pattern, folder)
     assert not re.search(pattern, cluster.log(1).encode())
+
+    ctl("case", "resolve", typed, f"Pay to {CARD}", "--note", CARD)
+    assert {MASKED, f"Pay to {CARD}"} <= {entry["text"] for entry in ctl("case", "history", typed)}, "a reply is sent as it was written"
 
     cluster.ctl("admin", "settings", "set", "mask-card-numbers", "off")
     ctl("case", "note", typed, CARD)

@@ -126,7 +126,7 @@ import Testing
                 in: "#composer",
                 files: ["waybill.txt": Array("No. 7".utf8)]
             )
-            check(try await office.shown(id)["scheduled_reply"].text, lacks: "4111 1111")
+            check(try await office.shown(id)["scheduled_reply"].text, has: "4111 1111 1111 1111")
             let robot = try await node.add("robot", .aiAgent) { $0.queues = ["support"] }
             let kim = try await node.add("kim", .requester) { $0.addresses = ["kim@kund.example"] }
             let export = try await node.runCtl("customer export \(id)", as: office.sam)

@@ -14,6 +14,17 @@ package enum CardNumbers {
         return mask(&bytes, isHTML: isHTML) ? String(decoding: bytes, as: UTF8.self) : text
     }
 
+    /// Masks the value of a field, whose name may be the card word that a number needs.
+    /// - Returns: whether any byte changed.
+    package static func mask(_ value: inout [UInt8], named name: some Sequence<UInt8>) -> Bool {
+        var line = name.map { $0 &- 48 < 10 ? 32 : $0 } + [10]
+        let start = line.count
+        line += value
+        guard mask(&line) else { return false }
+        value = Array(line[start...])
+        return true
+    }
+
     /// Masks text in UTF-8, UTF-16 or any charset that extends ASCII. With `isHTML`, a number may
     /// also have tags and character references between its digits.
     /// - Returns: whether any byte changed.
@@ -36,9 +47,7 @@ package enum CardNumbers {
 
     private static func mask(_ bytes: UnsafeMutableBufferPointer<UInt8>, isHTML: Bool) -> Bool {
         guard let base = bytes.baseAddress, hasEnoughDigits(base, bytes.count) else { return false }
-        // The plain reading of HTML finds the numbers inside tags, as in a link.
-        var hidden = positions(in: base, bytes.count, readsTags: false)
-        if isHTML { hidden += positions(in: base, bytes.count, readsTags: true) }
+        let hidden = positions(in: base, bytes.count, readsTags: isHTML)
         // The last byte turns a full-width digit into a full-width X.
         for position in hidden { base[position] = base[position] < 0x80 ? 0x58 : 0xB8 }
         return !hidden.isEmpty
@@ -92,7 +101,6 @@ private struct VisibleText {
     private static let spaces: ShortWords = ["nbsp", "ensp", "emsp", "thinsp"]
     private static let dashes: ShortWords = ["ndash", "mdash", "minus", "hyphen"]
     private static let joiners: ShortWords = ["shy", "zwj", "zwnj"]
-    private static let quoteMark: ShortWords = ["gt"]
 
     let bytes: UnsafePointer<UInt8>
     let count: Int
@@ -109,8 +117,7 @@ private struct VisibleText {
                 gap = 10
             } else if character == 32 || character == 9 {
                 if gap == 0 { gap = 32 }
-            } else if character > 32, character != 127, character != 62 || gap != 10 {
-                // A quote mark at the beginning of a line has been skipped.
+            } else if character > 32, character != 127 {
                 guard gap != 0 else { return character }
                 position = start
                 return gap
@@ -126,16 +133,8 @@ private struct VisibleText {
         if byte &- 65 < 26 { return byte | 32 }
         if readsTags, byte == 60 { return tag() }
         if readsTags, byte == 38 { return reference() }
-        return byte == 37 ? percentEscape() : byte
-    }
-
-    /// Reads the `%20` of a URL. `%30` to `%79` stay, because a card may begin with those digits.
-    private mutating func percentEscape() -> UInt8 {
-        guard position + 1 < count, let high = Hex.nibble(bytes[position]),
-            let low = Hex.nibble(bytes[position + 1]), high &- 3 >= 5 || low > 9
-        else { return 37 }
-        position &+= 2
-        return high < 8 ? high << 4 | low : Self.other
+        // HTML shows a line break of its source as a space.
+        return readsTags && (byte == 10 || byte == 13) ? 32 : byte
     }
 
     /// Decodes UTF-8 of two or three bytes. Any other byte counts as Windows-1252.
@@ -158,6 +157,8 @@ private struct VisibleText {
             return 32
         }
         if scalar &- 0x2028 < 2 { return 10 }
+        // The ã of the Portuguese "cartão".
+        if scalar | 32 == 0xE3 { return 97 }
         if scalar &- 0x2010 < 6 || scalar == 0x2212 || scalar == 0xFF0D { return 45 }
         let isInvisible =
             scalar &- 0x80 < 32 || scalar == 0xAD || scalar &- 0x200B < 5 || scalar &- 0x202A < 5
@@ -194,7 +195,6 @@ private struct VisibleText {
             let name = word(range)
             if Self.spaces.contains(name) { return 32 }
             if Self.dashes.contains(name) { return 45 }
-            if Self.quoteMark.contains(name) { return 62 }
             return Self.joiners.contains(name) ? Self.invisible : nil
         }
         let isHex = bytes[range.lowerBound + 1] | 32 == 120

@@ -1,22 +1,39 @@
 /// Finds card numbers and their security codes in a text that `CardNumbers` has simplified.
 ///
-/// One in ten arbitrary numbers passes the Luhn check. So a card also needs an issuer's prefix, one
-/// of that issuer's lengths, and a grouping in which people write cards. Each attempt reads a
-/// bounded number of characters.
+/// One in ten arbitrary numbers passes the Luhn check, and every Swedish payment reference does. A
+/// masked number is lost, so a card also needs an issuer's prefix and length, must stand alone on
+/// one line, and must be grouped as on a card or have a card word or an expiry date nearby. Each
+/// attempt reads a bounded number of characters.
 struct CardScan {
     private static let digitsMax = 19
-    /// The longest separator between two groups, as in " - ".
-    private static let gapMax = 3
-    /// The distances from a number within which a word or a security code belongs to it.
+    /// The distances from a number within which a word, a date or a security code belongs to it.
     private static let beforeMax = 60
+    private static let wordAfterMax = 40
     private static let afterMax = 120
     private static let labelDistanceMax = 24
-    /// An IBAN has at most this many groups of four before its last 13 digits.
-    private static let ibanGroupsMax = 5
 
-    /// Parts of the words for a card, in the languages of our emails.
+    /// The words for a card. They may end a compound, as in "Kreditkarte".
     private static let cardWords: ShortWords = [
-        "card", "kort", "kart", "cart", "kaart", "tarjeta", "visa", "amex", "maestro",
+        "card", "kort", "kortti", "kortin", "kortilla", "karte", "karta", "karty", "kaart", "carte",
+        "carta", "cartao", "tarjeta",
+    ]
+    /// These count only as whole words: "redovisa" and "Lovisa" are no cards.
+    private static let wholeCardWords: ShortWords = [
+        "visa", "amex", "american", "maestro", "diners", "cvv", "cvc", "exp", "expiry", "expires",
+    ]
+    /// The words that name a number as something else. Of a longer word, eight letters count.
+    private static let otherLabels: ShortWords = [
+        "ocr", "kid", "viite", "ref", "reference", "referens", "referenz", "order", "invoice",
+        "faktura", "rechnung", "bestell", "tracking", "kolli", "imei", "serial",
+    ]
+    /// Either kind of word may go on with one of these, as in "kortet" and "Kartennummer".
+    private static let wordEndings: ShortWords = [
+        "", "s", "et", "no", "nr", "num", "number", "nummer", "numret", "nnummer", "snummer",
+        "numero",
+    ]
+    /// These may stand between a label and its number. The Swedish "är" reads as "r".
+    private static let fillers: ShortWords = [
+        "no", "nr", "number", "nummer", "numret", "id", "is", "ist", "er", "r",
     ]
     private static let codeLabels: ShortWords = [
         "cvv", "cvc", "cvn", "ccv", "csc", "cid", "cv", "security",
@@ -35,23 +52,32 @@ struct CardScan {
 
     let text: UnsafePointer<UInt8>
     let count: Int
-    /// The search for words for a card only moves forward, so that it reads no character twice.
+    /// The search for card words and dates only moves forward, so that it reads no character twice.
     private var searched = 0
-    private var cardWordEnd = Int.min
+    private var lastHint = Int.min
 
     init(text: UnsafePointer<UInt8>, count: Int) { (self.text, self.count) = (text, count) }
 
     /// Returns the indexes of the digits to hide, in no particular order and perhaps twice.
     mutating func hiddenDigits() -> [Int] {
         var (hidden, digits): ([Int], [Int]) = ([], [])
-        var (index, lastEnd) = (0, 0)
+        var (index, lastEnd, hasHost, isInLink) = (0, 0, false, false)
         while index < count {
-            guard text[index] &- 48 < 10 else {
+            let character = text[index]
+            guard character &- 48 < 10 else {
+                if character <= 32 {
+                    (hasHost, isInLink) = (false, false)
+                } else if character == 47 || character == 63 {
+                    // A link's path or query begins at the / or ? after a scheme or a host.
+                    isInLink = isInLink || hasHost || self[index - 1] == 58
+                } else if character == 46, isLetter(index + 1) {
+                    hasHost = true
+                }
                 index &+= 1
                 continue
             }
             // Every issuer's prefix begins with 2 to 6.
-            guard text[index] &- 50 < 5, let end = card(at: index, &digits, after: lastEnd) else {
+            guard !isInLink, character &- 50 < 5, let end = card(at: index, &digits) else {
                 index = endOfDigits(at: index)
                 continue
             }
@@ -67,53 +93,57 @@ struct CardScan {
     // MARK: Numbers
 
     /// Returns the end of the card number at `start`, and leaves the indexes of its digits in
-    /// `digits`. `floor` is the end of the previous card.
-    private mutating func card(at start: Int, _ digits: inout [Int], after floor: Int) -> Int? {
-        var end = endOfDigits(at: start)
-        let first = end - start
-        let beginsRun = start == floor || !isDigit(skippingGap(from: start - 1, by: -1))
-        guard beginsRun || first == 4 || first >= 8 else { return nil }
+    /// `digits`.
+    private mutating func card(at start: Int, _ digits: inout [Int]) -> Int? {
+        var end = endOfDigits(at: start, limit: start + Self.digitsMax + 1)
+        let isSpaced = self[end] == 32 && end - start < CardNumbers.digitsMin
+        // A group of four before it makes the number part of a longer one, such as an IBAN. A
+        // shorter group may also be a date or a count.
+        let before = isSpaced ? sizeOfGroup(before: start) : 0
+        guard beginsRun(at: start), before != 4 || isExpiry(at: start - 8) else { return nil }
         digits.removeAll(keepingCapacity: true)
-        var (index, groups, isInFours) = (start, 0, true)
+        // `sizes` has one hexadecimal digit for each group, and is 0 after an unusual size.
+        var (index, sizes) = (start, 1)
         while digits.count + end - index <= Self.digitsMax {
-            let (size, before) = (end - index, digits.count)
+            sizes =
+                sizes > 0 && sizes < 0x10_0000 && end - index < 7 ? sizes << 4 | (end - index) : 0
             while index < end {
                 digits.append(index)
                 index &+= 1
             }
-            groups += 1
-            let next = skippingGap(from: end, by: 1)
-            if digits.count >= CardNumbers.digitsMin, isValid(digits) {
-                let isUsual =
-                    isInFours || groups == 3 && first == 4 && before == 10
-                    || groups == 2 && self[start + first] == 10
-                let isSpelledOut = groups == digits.count && !isDigit(next)
-                // Lists of sizes and dates have other groupings too, but follow no word for a card.
-                let isCard = isUsual || beginsRun && (isSpelledOut || followsCardWord(start))
-                if isCard, standsAlone(start..<end, digits.count, after: floor) { return end }
+            if digits.count >= CardNumbers.digitsMin, isValid(digits), endsRun(at: end) {
+                let isGrouped = [0x14444, 0x1465, 0x1464, 0x14443, 0x144443].contains(sizes)
+                let next = isSpaced && self[end] == 32 ? end + 1 : end
+                let more = next..<endOfDigits(at: next, limit: next + 7)
+                let isLast = more.isEmpty || isExpiry(at: next)
+                // A security code or a date without a slash may follow, but so may a longer number.
+                let mayBeLast = isLast || more.count < 4 || isBareExpiry(more)
+                let isAlone = isLast && (before == 0 || before > 4)
+                if mayBeLast, isGrouped && isAlone || hasHint(around: start..<end) {
+                    return hasOtherLabel(before: start) ? nil : end
+                }
             }
-            guard isDigit(next) else { return nil }
-            isInFours = isInFours && size % 4 == 0
-            (index, end) = (next, endOfDigits(at: next, limit: next + Self.digitsMax + 1))
+            index = endOfSeparator(at: end)
+            guard isDigit(index) else { return nil }
+            end = endOfDigits(at: index, limit: index + Self.digitsMax + 1)
         }
         return nil
     }
 
     /// Checks the issuer's prefix, the length and the Luhn digit (ISO/IEC 7812).
     private func isValid(_ digits: [Int]) -> Bool {
-        var (prefix, luhn, barcode, position) = (0, 0, 0, 0)
+        var (prefix, luhn, position) = (0, 0, 0)
         while position < digits.count {
             let digit = Int(text[digits[position]] &- 48)
             let isSecond = (digits.count - position) % 2 == 0
             if position < 4 { prefix = prefix * 10 + digit }
             luhn += isSecond ? digit * 2 - (digit > 4 ? 9 : 0) : digit
-            barcode += isSecond ? digit * 3 : digit
             position &+= 1
         }
         guard luhn % 10 == 0 else { return false }
         switch (digits.count, prefix) {
-        // Old Visa cards. Article numbers (EAN-13) and German phone numbers look the same.
-        case (13, 4000...4899): return barcode % 10 != 0
+        // Old Visa cards.
+        case (13, 4000...4899): return true
         // Diners Club, and American Express.
         case (14, 3000...3059), (14, 3600...3699), (14, 3800...3999): return true
         case (15, 3400...3499), (15, 3700...3799): return true
@@ -126,50 +156,89 @@ struct CardScan {
         }
     }
 
-    /// False if the digits are part of an address, a phone number, a fraction or a longer code.
-    private mutating func standsAlone(_ range: Range<Int>, _ digits: Int, after floor: Int) -> Bool
-    {
-        let (start, end) = (range.lowerBound, range.upperBound)
-        if self[end] == 64 || self[start - 1] == 43 && digits <= 15 { return false }
-        if self[start - 1] == 46, isDigit(start - 2), start - 1 > floor, range.count == digits {
-            guard isListItem(start) || followsCardWord(start) else { return false }
-        }
-        if isLetter(start - 1) || isLetter(end) {
-            let isLabelled = has("exp", at: end) || has("cv", at: end) || followsCardWord(start)
-            guard isLabelled else { return false }
-        }
-        // An IBAN such as "DE89 3704 …", and a US tracking number such as "9400 1118 …".
-        var group = start - 5
-        for _ in 0..<Self.ibanGroupsMax where endOfDigits(at: start) == start + 4 {
-            guard group >= floor, self[group + 4] == 32, isDigit(group + 2), isDigit(group + 3),
-                !isDigit(group - 1), !isLetter(group - 1)
-            else { break }
-            if isLetter(group), isLetter(group + 1) { return false }
-            if self[group] == 57, self[group + 1] &- 50 < 4 { return false }
-            group -= 5
-        }
-        return true
+    /// False if the digits continue a word, a phone number, a fraction or a longer number.
+    private func beginsRun(at start: Int) -> Bool {
+        let before = self[start - 1]
+        if isLetter(start - 1) || before == 43 || before == 95 { return false }
+        return !(before == 45 && isLetter(start - 2) || before &- 45 < 3 && isDigit(start - 2))
     }
 
-    /// Whether the digits and the dot before `start` begin a line, as "1." to "99." do in a list.
-    private func isListItem(_ start: Int) -> Bool {
-        let number = isDigit(start - 3) ? start - 3 : start - 2
-        let before = self[number - 1] == 32 && number == 1 ? 0 : self[number - 1]
-        return self[number] != 48 && (before == 0 || before == 10)
+    /// The size, up to 5, of the letters and digits that end in a digit and a space before `start`.
+    private func sizeOfGroup(before start: Int) -> Int {
+        guard self[start - 1] == 32, isDigit(start - 2) else { return 0 }
+        var size = 1
+        while size < 5, isDigit(start - 2 - size) || isLetter(start - 2 - size) { size += 1 }
+        return size
     }
 
-    private mutating func followsCardWord(_ start: Int) -> Bool {
-        // No word is split here, because every search ends at a digit.
-        var letters: UInt64 = 0
-        searched = max(searched, start - Self.beforeMax)
-        while searched < start {
-            letters = letters &<< 8 | UInt64(text[searched])
-            searched &+= 1
-            if isLetter(searched - 1), Self.cardWords.containsEnding(of: letters) {
-                cardWordEnd = searched
+    /// False if the digits go on as a word, an address or a longer number.
+    private func endsRun(at end: Int) -> Bool {
+        let after = self[end]
+        if isLetter(end) || after == 64 || after == 95 { return false }
+        return !(after == 45 && isLetter(end + 1) || after &- 45 < 2 && isDigit(end + 1))
+    }
+
+    /// Whether a card word or an expiry date is near. Later calls must ask about later numbers.
+    private mutating func hasHint(around number: Range<Int>) -> Bool {
+        searched = max(searched, number.lowerBound - Self.beforeMax)
+        while searched < min(count, number.upperBound + Self.wordAfterMax) {
+            let start = searched
+            if isLetter(start) {
+                let (packed, end) = word(at: start)
+                searched = end
+                if Self.wholeCardWords.contains(packed) || isWord(start..<end, of: Self.cardWords) {
+                    lastHint = start
+                }
+            } else {
+                searched &+= 1
+                if isDigit(start), isExpiry(at: start) { lastHint = start }
             }
         }
-        return cardWordEnd > start - Self.beforeMax
+        return lastHint >= number.lowerBound - Self.beforeMax
+    }
+
+    /// Whether the number has a label such as "OCR number:", which outweighs all signs of a card.
+    private func hasOtherLabel(before start: Int) -> Bool {
+        var index = start
+        while index > max(0, start - Self.labelDistanceMax), !isDigit(index - 1) {
+            guard isLetter(index - 1) else {
+                // A comma, a line without a colon or a sentence ends a label. "No." does not.
+                let mark = self[index - 1]
+                if mark == 44 || mark == 33 || mark == 10 && self[index - 2] != 58 { return false }
+                if mark == 46, (index - 5..<index - 1).allSatisfy(isLetter) { return false }
+                index &-= 1
+                continue
+            }
+            let end = index
+            while index > end - Self.labelDistanceMax, isLetter(index - 1) { index &-= 1 }
+            guard Self.fillers.contains(word(at: index).packed) else {
+                return isWord(index..<end, of: Self.otherLabels)
+            }
+        }
+        return false
+    }
+
+    /// Whether the letters end in one of `words`, or in one of them and one of `wordEndings`.
+    private func isWord(_ letters: Range<Int>, of words: ShortWords) -> Bool {
+        var (index, packed) = (letters.lowerBound, UInt64(0))
+        while index < letters.upperBound {
+            (index, packed) = (index &+ 1, packed &<< 8 | UInt64(text[index]))
+            if letters.upperBound - index <= 8, words.containsEnding(of: packed),
+                Self.wordEndings.contains(word(at: index).packed)
+            {
+                return true
+            }
+        }
+        return false
+    }
+
+    /// Whether a date such as 12/29 or 03/2029 begins at `start`, and is no part of a longer one.
+    private func isExpiry(at start: Int) -> Bool {
+        guard isDigit(start), isDigit(start + 1), self[start + 2] == 47, !isDigit(start - 1),
+            self[start - 1] != 47, let end = endOfExpiry(at: start)
+        else { return false }
+        let month = (text[start] - 48) * 10 + (text[start + 1] - 48)
+        return (1...12).contains(month) && self[end - 2] &- 50 < 3 && self[end] != 47
     }
 
     // MARK: Security codes
@@ -275,15 +344,9 @@ struct CardScan {
         return end
     }
 
-    /// Steps over white space, dashes, dots, slashes and underscores.
-    private func skippingGap(from start: Int, by step: Int) -> Int {
-        var (index, skipped) = (start, 0)
-        while skipped < Self.gapMax {
-            let character = self[index]
-            guard character == 32 || character == 10 || character &- 45 < 3 || character == 95
-            else { break }
-            (index, skipped) = (index &+ step, skipped &+ 1)
-        }
-        return index
+    /// Steps over a space, a dot, a dash, or a dash between spaces.
+    private func endOfSeparator(at start: Int) -> Int {
+        if has(" - ", at: start) { return start + 3 }
+        return self[start] == 32 || self[start] &- 45 < 2 ? start + 1 : start
     }
 }

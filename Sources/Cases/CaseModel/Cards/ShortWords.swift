@@ -1,4 +1,4 @@
-/// A few words of at most eight letters, each packed into one integer with its last letter lowest.
+/// A few words, each with its last eight letters packed into one integer, the last letter lowest.
 /// A sender chooses how many words a scan looks up, so a lookup makes no `String`.
 struct ShortWords: ExpressibleByArrayLiteral {
     private let words: [UInt64]

@@ -32,4 +32,46 @@ extension ServiceContext {
         masked.idempotencyKey = request.idempotencyKey
         return masked
     }
+
+    /// Masks a request, except a message that staff send: see `masked(_:by:)` of an action.
+    func masked(_ request: CreateRequest, by actor: Actor) throws(WireError) -> CreateRequest {
+        var result = try masked(request)
+        if !result.fields.isEmpty { result.fields = masked(fields: result.fields) }
+        if request.send, actor.role.isStaff {
+            (result.title, result.message) = (request.title, request.message)
+        }
+        return result
+    }
+
+    /// Masks a request, except staff's replies, which must arrive as they were written, and the
+    /// words to redact, which may be a card number that was stored.
+    func masked(_ request: ExecuteRequest, by actor: Actor) throws(WireError) -> ExecuteRequest {
+        switch request.action {
+        case .redact?: return request
+        case .comment?, .scheduleReply?, .requestInfo?, .forward?, .draft?:
+            if actor.role.isStaff { return request }
+        default: break
+        }
+        var result = try masked(request)
+        switch (result.action, request.action) {
+        case (.proposeSolution(var solution)?, .proposeSolution(let given)?):
+            if actor.role.isStaff { solution.message = given.message }
+            result.action = .proposeSolution(solution)
+        case (.update(var update)?, _):
+            update.fields = masked(fields: update.fields)
+            result.action = .update(update)
+        default: break
+        }
+        return result
+    }
+
+    /// A field's name may be the card word that its value needs.
+    private func masked(fields: [NamedValue]) -> [NamedValue] {
+        guard system.machine.state.settings.masksCardNumbers else { return fields }
+        return fields.map { field in
+            var value = Array(field.value.utf8)
+            guard CardNumbers.mask(&value, named: field.name.utf8) else { return field }
+            return NamedValue(field.name, String(decoding: value, as: UTF8.self))
+        }
+    }
 }

@@ -33,7 +33,7 @@ struct CasesService: Sendable {
             guard actor.onlyCase == nil else {
                 throw .forbidden(actor.role, needs: "a token of your own: this link opens one case")
             }
-            let request = try context.masked(request)
+            let request = try context.masked(request, by: actor)
             let new: NewCase
             do throws(RequestError) {
                 new = try request.newCase(by: actor, directory: context.directory)
@@ -88,7 +88,7 @@ struct CasesService: Sendable {
         context.answering(reply) { actor throws(WireError) in
             let (id, shard) = try locate(request.caseIDText)
             try context.follow(shard, reply.context)
-            let request = try context.masked(request)
+            let request = try context.masked(request, by: actor)
             let action: CaseAction
             do throws(RequestError) {
                 action = try request.caseAction(directory: context.directory)

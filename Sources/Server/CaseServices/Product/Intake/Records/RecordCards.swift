@@ -25,7 +25,7 @@ enum RecordCards {
             let token = record[index..<endOfToken(at: index, in: record)]
             index = token.endIndex
             let mayHoldCard = token.count >= CardNumbers.digitsMin && !identifiers.contains(name)
-            output += (mayHoldCard ? masked(value: token) : nil) ?? token
+            output += (mayHoldCard ? masked(value: token, named: name) : nil) ?? token
             if token.first == quote { name = token }
             if token.first == UInt8(ascii: ",") { name = record.prefix(0) }
         }
@@ -47,18 +47,25 @@ enum RecordCards {
     }
 
     /// Returns nil if the value holds no card number. A masked number becomes a text.
-    private static func masked(value: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
+    private static func masked(
+        value: ArraySlice<UInt8>,
+        named field: ArraySlice<UInt8>
+    ) -> ArraySlice<UInt8>? {
         var bytes = Array(value)
+        // Many values can follow one long name.
+        let name = field.suffix(CaseLimits.nameBytesMax)
         guard value.first == quote else {
-            return CardNumbers.mask(&bytes) ? [quote] + bytes + [quote] : nil
+            return CardNumbers.mask(&bytes, named: name) ? [quote] + bytes + [quote] : nil
         }
-        guard value.contains(92) else { return CardNumbers.mask(&bytes) ? bytes[...] : nil }
+        guard value.contains(92) else {
+            return CardNumbers.mask(&bytes, named: name) ? bytes[...] : nil
+        }
         // The parser refuses a record with a text that can't be decoded.
         guard let text = try? JSONDecoder().decode(String.self, from: Data(bytes)) else {
             return nil
         }
         bytes = Array(text.utf8)
-        guard CardNumbers.mask(&bytes) else { return nil }
+        guard CardNumbers.mask(&bytes, named: name) else { return nil }
         let escaped = bytes.flatMap { byte -> [UInt8] in
             let needsEscape = byte < 32 || byte == quote || byte == 92
             return needsEscape ? Array("\\u00\(Hex.encode([byte]))".utf8) : [byte]
