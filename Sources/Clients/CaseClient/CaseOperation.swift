@@ -94,6 +94,12 @@ extension CaseOperation {
         return CaseOperation(wire)
     }
 
+    /// As a supervisor, permanently overwrites words or phrases in every text of a case, and of the
+    /// cases that are merged with it. `CaseClient.Cases.previewRedaction` shows where they are.
+    public static func redact(words: [String]) -> CaseOperation {
+        CaseOperation(.redact(.with { $0.words = words }))
+    }
+
     /// Accepts the solution without a comment.
     public static let acceptSolution = acceptSolution(saying: "")
 

@@ -64,6 +64,7 @@ package final class Features: Sendable {
         cases.register(in: &router)
         ListService(cases: cases).register(in: &router)
         MentionService(cases: cases).register(in: &router)
+        RedactionService(cases: cases).register(in: &router)
         SearchService(context: context).register(in: &router)
         StatisticsService(context: context).register(in: &router)
         AssistantReportService(context: context).register(in: &router)

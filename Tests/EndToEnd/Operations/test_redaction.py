@@ -1,4 +1,4 @@
-"""Card numbers never reach a disk, and a redacted message leaves it. Both are checked in the files themselves."""
+"""Card numbers never reach a disk, and redacted messages and words leave it. Both are checked in the files themselves."""
 import base64
 import datetime
 import email.message
@@ -90,6 +90,65 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
     assert ctl("case", "history", typed)[-1]["text"] == CARD
 
 
+def restore(cluster, time):
+    cluster.ctl("admin", "backup", "create", "backup")
+    cluster.stop(1)
+    cluster.offline(1, "restore", "backup", "--replace", "--at", time)
+    cluster.start([1])
+    until("a new admin token", lambda: list(cluster.work.glob("data-*/admin.token")))
+    cluster.token_file("sara").unlink()
+    cluster.issue("sara")
+
+
+def now():
+    return (datetime.datetime.now(datetime.UTC) + datetime.timedelta(milliseconds=1)).isoformat(timespec="milliseconds")[:-6] + "Z"
+
+
+def test_redacted_words_leave_quotations_merged_cases_and_originals_and_stay_away(cluster):
+    ctl = start(cluster)
+    cluster.add("eva")
+
+    def reply(subject, text):
+        mail = letter(subject, text, cte="base64")
+        mail["In-Reply-To"] = "<1@kund.example>"
+        return submit(cluster, ctl, "mail", mail)
+
+    first = letter("Login", "My password is zebrafinch.")
+    first["Message-ID"] = "<1@kund.example>"
+    first.add_attachment(b"data", maintype="application", subtype="octet-stream", filename="zebrafinch.bin")
+    case = submit(cluster, ctl, "mail", first)
+    assert reply("Re: Login", "Any news?\n\nOn Mon, 5 Jan 2026 at 10:00, Support <support@example.com> wrote:\n> Is it zebrafinch or okapi?") == case
+    assert reply("Re: Lösenord zebrafinch", "Only the subject has it") == reply("Re: Login", "Harmless") == case
+    until("quoted text is found", lambda: ctl("search", "okapi"))
+    other = submit(cluster, ctl, "mail", letter("Zebrafinch again", "See the subject"))
+    ctl("case", "merge", other, "--into", case)
+    chat = submit(cluster, ctl, "chat", transcript("Hi", "My PIN is quetzal"))
+    before = now()
+    ctl("case", "update", case, "--title", "Reset zebrafinch")
+
+    cluster.refuses("wrong-role", "eva", "case", "redact", case, "--words", "zebrafinch", nodes=[1])
+    assert ctl("case", "redact", case, "--words", "zebrafinch", "--dry-run") == [{"places": 5, "originals": 4}]
+    receipts = [ctl("case", "redact", case, "--words", "-", "--key", "once", text="zebrafinch\n") for _ in range(2)]
+    assert receipts[0] == receipts[1]
+    ctl("case", "redact", chat, "--words", "quetzal")
+    assert submit(cluster, ctl, "chat", transcript("Hi", "My PIN is quetzal", "Are you there?")) == chat
+    assert ctl("case", "history", chat)[-1]["text"].endswith("Are you there?")
+
+    def check(title):
+        assert ctl("case", "show", case)[0]["title"] == title and ctl("case", "show", other)[0]["title"] == "XXXXXXXXXX again"
+        history = ctl("case", "history", case)
+        assert history[0]["text"] == "My password is XXXXXXXXXX."
+        assert [entry["text"] for entry in history if entry["has_raw"]] == ["Harmless"]
+        assert all(ctl("case", "verify", each)[0]["valid"] for each in (case, other, chat))
+        until("the words have left all files", lambda: not holders(cluster, b"(?i)zebrafinch|quetzal", "data-1/[!r]*"))
+
+    check("Reset XXXXXXXXXX")
+    assert not ctl("search", "zebrafinch") and ctl("search", "okapi")
+    restore(cluster, before)
+    check("Login")
+    assert holders(cluster, b"", "backup/erased") and not holders(cluster, b"(?i)zebrafinch|quetzal", "backup/erased")
+
+
 def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
     ctl = start(cluster)
     cluster.add("eva")
@@ -99,7 +158,7 @@ def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
     chat = submit(cluster, ctl, "chat", transcript("My PIN is quetzal"))
     ctl("case", "note", case, "A harmless remark")
     until("the word is found", lambda: ctl("search", "zebrafinch"))
-    before = (datetime.datetime.now(datetime.UTC) + datetime.timedelta(milliseconds=1)).isoformat(timespec="milliseconds")[:-6] + "Z"
+    before = now()
     assert holders(cluster, b"okapi")
 
     cluster.refuses("wrong-role", "eva", "case", "redact", case, "--entry", "1", "--yes", nodes=[1])
@@ -114,13 +173,7 @@ def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
     assert not ctl("search", "zebrafinch")
     until("the words have left all files", lambda: not holders(cluster, b"zebrafinch|okapi|quetzal"))
 
-    cluster.ctl("admin", "backup", "create", "backup")
-    cluster.stop(1)
-    cluster.offline(1, "restore", "backup", "--replace", "--at", before)
-    cluster.start([1])
-    until("a new admin token", lambda: list(cluster.work.glob("data-*/admin.token")))
-    cluster.token_file("sara").unlink()
-    cluster.issue("sara")
+    restore(cluster, before)
     history = ctl("case", "history", case)
     assert history[0]["is_redacted"] and "A harmless remark" in [entry["text"] for entry in history]
     assert ctl("case", "verify", case)[0]["valid"] and ctl("case", "show", case)[0]["title"] == f"Case {case}"

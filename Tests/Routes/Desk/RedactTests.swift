@@ -40,4 +40,30 @@ import Testing
             }
         }
     }
+
+    @Test func aSupervisorSeesThePlacesOfWordsAndThenRedactsThem() async throws {
+        try await withOffice { office, node in
+            let id = try await office.open("Login with zebrafinch")
+            try await node.ctl("case note \(id) 'Is it ZEBRAFINCH or okapi?'", as: office.eva)
+            let (eva, sam) = try await (node.signIn("eva"), node.signIn("sam"))
+            try await eva.visit("/redact/\(id)/words", status: 403)
+
+            try await sam.visit("/desk/mine/\(id)")
+            try await sam.click("Redact words")
+            sam.see("or okapi?", in: "#selectable")
+            try await sam.submit(["words": "ok"])
+            sam.see("at least 3 characters", in: "main form")
+            try await sam.submit(["words": "quetzal"])
+            sam.see("These words are not in this case.", in: "main form")
+            try await sam.submit(["words": "zebrafinch\r\n\r\nokapi"])
+            sam.see("Found in 3 places", in: "main form")
+            sam.see("1 original message holds the words", in: "main form")
+            try await sam.submit()
+            sam.see("This field is required.", in: "main form")
+            try await sam.submit(["sure": "on"])
+            sam.see("Words were redacted by", in: "#log")
+            sam.see("Is it XXXXXXXXXX or XXXXX?", in: "#log")
+            check(sam.html.lowercased(), lacks: "zebrafinch")
+        }
+    }
 }

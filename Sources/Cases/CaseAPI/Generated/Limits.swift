@@ -323,6 +323,7 @@ extension ExecuteRequest {
         case .close(let value): try LimitCheck.message(value, "close")
         case .delete(let value): try LimitCheck.message(value, "delete")
         case .erase(let value): try LimitCheck.message(value, "erase")
+        case .redact(let value): try LimitCheck.message(value, "redact")
         case .update(let value): try LimitCheck.message(value, "update")
         case .addTag(let value): try LimitCheck.message(value, "add_tag")
         case .removeTag(let value): try LimitCheck.message(value, "remove_tag")
@@ -563,6 +564,14 @@ extension PreviewEmailRequest {
     }
 }
 
+extension PreviewRedactionRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.items(self.words.count, "words", max: 32)
+        try LimitCheck.sizes(self.words, "words", max: 1024) { $0.utf8.count }
+    }
+}
+
 extension Principal {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.name.utf8.count, "name", max: 320)
@@ -744,6 +753,13 @@ extension ReadmitRequest {
 extension ReasonAction {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+    }
+}
+
+extension RedactAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.items(self.words.count, "words", max: 32)
+        try LimitCheck.sizes(self.words, "words", max: 1024) { $0.utf8.count }
     }
 }
 

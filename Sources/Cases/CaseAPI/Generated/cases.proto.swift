@@ -283,10 +283,12 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// minute; a node that is down does so when it returns. If a message was split off into another
         /// case, erase that case too. The reason is kept: leave names out.
         case erase(ReasonAction)
-        /// As a supervisor, permanently remove one message or attachment.
+        /// As a supervisor, permanently remove one message or attachment, or chosen words.
         ///
-        /// The raw email and a title that came from the message go too, and an unsent email is not sent.
-        /// The audit trail is kept. Quotes in other messages, and a case that was split off, are not changed.
+        /// With a message go its raw email and a title that came from it, and an unsent email is not sent.
+        /// Words are overwritten with X in every text of the case and of the cases merged with it, also in
+        /// quotations, and the raw emails that hold them go. The audit trail is kept. A follow-up, and a
+        /// case that was split off, are not changed.
         case redact(RedactAction)
         /// Change a case's fields; the others keep their values.
         case update(UpdateAction)
@@ -629,16 +631,20 @@ public struct CancelScheduledAction: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "discard"] }
 }
 
-/// Identifies the message or attachment to remove.
+/// Identifies the message, the attachment or the words to remove. Set either `entry` or `words`.
 public struct RedactAction: Hashable, Sendable, CallMessage {
     /// The message's number in the case's history.
     public var entry: UInt64 = 0
     /// The attachment's position in the message, starting at 1. 0 removes the whole message.
     public var attachment: UInt32 = 0
+    /// Words or phrases of at least three characters each. They match without regard to letter case,
+    /// accents and line breaks, also inside longer words. Only their positions are stored.
+    public var words: [String] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.words)
         writer.plain(2, self.attachment)
         writer.plain(1, self.entry)
     }
@@ -646,9 +652,96 @@ public struct RedactAction: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.entry = try reader.plain(1)
         self.attachment = try reader.plain(2)
+        self.words = try reader.repeated(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "attachment"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "attachment", 3: "words"] }
+}
+
+/// Asks where `RedactAction.words` would remove something.
+public struct PreviewRedactionRequest: Hashable, Sendable, CallMessage {
+    /// The 13-character case ID. Required.
+    package var caseIDText: String = ""
+    /// See `RedactAction.words`. Required.
+    public var words: [String] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.words)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.words = try reader.repeated(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "words"] }
+
+    /// The 13-character case ID. Required.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
+}
+
+/// The places of some words in a case, and in the cases that are merged with it.
+public struct RedactionPreview: Hashable, Sendable, CallMessage {
+    /// The number of places. The text and the HTML of one email count once.
+    public var places: UInt32 = 0
+    /// The number of raw emails, chats and call records that would be deleted.
+    public var originals: UInt32 = 0
+    /// The first 50 places.
+    public var excerpts: [RedactionExcerpt] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.excerpts)
+        writer.plain(2, self.originals)
+        writer.plain(1, self.places)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.places = try reader.plain(1)
+        self.originals = try reader.plain(2)
+        self.excerpts = try reader.repeated(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "places", 2: "originals", 3: "excerpts"] }
+}
+
+/// One place of the words to redact.
+public struct RedactionExcerpt: Hashable, Sendable, CallMessage {
+    /// The case.
+    package var caseIDText: String = ""
+    /// The number of the history entry.
+    public var entry: UInt64 = 0
+    /// The words, and the text around them.
+    public var text: [TextRun] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.text)
+        writer.plain(2, self.entry)
+        writer.plain(1, self.caseIDText)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caseIDText = try reader.plain(1)
+        self.entry = try reader.plain(2)
+        self.text = try reader.repeated(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "entry", 3: "text"] }
+
+    /// The case.
+    public var caseID: CaseID {
+        get { CaseID(caseIDText) ?? .zero }
+        set { caseIDText = newValue.description }
+    }
 }
 
 /// Identifies a message from which to create a separate case.
@@ -2405,6 +2498,7 @@ package enum CasesMethods {
     package static let typing = ProtocolMethod<GetRequest, ChatResponse>(path: "/casecluster.v1.Cases/Typing")
     package static let mentionable = ProtocolMethod<MentionableRequest, MentionableResponse>(path: "/casecluster.v1.Cases/Mentionable")
     package static let readMention = ProtocolMethod<ReadMentionRequest, ReadMentionResponse>(path: "/casecluster.v1.Cases/ReadMention")
+    package static let previewRedaction = ProtocolMethod<PreviewRedactionRequest, RedactionPreview>(path: "/casecluster.v1.Cases/PreviewRedaction")
     package static let verify = ProtocolMethod<VerifyRequest, VerifyResponse>(path: "/casecluster.v1.Cases/Verify")
     package static let getRaw = ProtocolMethod<GetRawRequest, GetRawResponse>(path: "/casecluster.v1.Cases/GetRaw")
     package static let upload = ProtocolMethod<UploadRequest, UploadResponse>(path: "/casecluster.v1.Cases/Upload")

@@ -516,7 +516,7 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     /// A review. `to` holds the rating, and the text holds the remarks. Staff only.
     case review = 16
     /// A supervisor removed the entry with the number `from`, or its attachment at the position `to`.
-    /// Staff only.
+    /// If `field` is "words", they removed chosen words instead. Staff only.
     case redaction = 145
     /// A step of a scheduled reply, which `field` names. `scheduled` has the reply, and its time in
     /// `to`. `held` has a `HoldReason` in `to`. `sent` and `discarded` end it. Staff only, and AI agents

@@ -177,6 +177,9 @@ message ScheduleAction
 message SendScheduledAction
 message CancelScheduledAction
 message RedactAction
+message PreviewRedactionRequest
+message RedactionPreview
+message RedactionExcerpt
 message SplitAction
 message MergeAction
 message UndoMergeAction
@@ -1096,6 +1099,15 @@ field CancelScheduledAction 1 entry entry uint64 plain
 field CancelScheduledAction 2 discard discard bool plain
 field RedactAction 1 entry entry uint64 plain
 field RedactAction 2 attachment attachment uint32 plain
+field RedactAction 3 words words string repeated
+field PreviewRedactionRequest 1 case_id caseId string plain
+field PreviewRedactionRequest 2 words words string repeated
+field RedactionPreview 1 places places uint32 plain
+field RedactionPreview 2 originals originals uint32 plain
+field RedactionPreview 3 excerpts excerpts RedactionExcerpt repeated
+field RedactionExcerpt 1 case_id caseId string plain
+field RedactionExcerpt 2 entry entry uint64 plain
+field RedactionExcerpt 3 text text TextRun repeated
 field SplitAction 1 entry entry uint64 plain
 field MergeAction 1 into into string plain
 field TakeAction 1 from from string plain
@@ -1709,6 +1721,7 @@ method /casecluster.v1.Cases/MarkSeen MarkSeenRequest ChatResponse
 method /casecluster.v1.Cases/Typing GetRequest ChatResponse
 method /casecluster.v1.Cases/Mentionable MentionableRequest MentionableResponse
 method /casecluster.v1.Cases/ReadMention ReadMentionRequest ReadMentionResponse
+method /casecluster.v1.Cases/PreviewRedaction PreviewRedactionRequest RedactionPreview
 method /casecluster.v1.Cases/Verify VerifyRequest VerifyResponse
 method /casecluster.v1.Cases/GetRaw GetRawRequest GetRawResponse
 method /casecluster.v1.Cases/Upload UploadRequest UploadResponse

@@ -20,9 +20,9 @@ package struct DecodedRow: Sendable {
     }
 
     /// The items of both audiences. The whole version of an event comes before its public one.
-    fileprivate var items: [ChangeContents.Item] { forStaff.items + forCustomer.items }
+    var items: [ChangeContents.Item] { forStaff.items + forCustomer.items }
 
-    fileprivate func number(of item: ChangeContents.Item) -> UInt64 {
+    func number(of item: ChangeContents.Item) -> UInt64 {
         head.firstEntry + UInt64(item.offset)
     }
 
@@ -32,9 +32,9 @@ package struct DecodedRow: Sendable {
     }
 }
 
-/// Works out how a case's rows change when a supervisor removes one message or attachment.
+/// Works out how a case's rows change when a supervisor removes a message, an attachment or words.
 ///
-/// The store creates a plan from the message's row, and then passes every row of the case to
+/// The store creates a plan from the message's row or the words' places, and then passes every row to
 /// `rewrite`. Audit entries never change. A rewritten row gets a new salt, so that the removed text
 /// can't be guessed from the old digest, and `redaction` records the row's new digest.
 package struct RedactionPlan: Sendable {
@@ -54,6 +54,7 @@ package struct RedactionPlan: Sendable {
     private let removedFiles: [SHA256Digest]
     private let scheduledEntry: UInt64?
     private let salt: [UInt8]
+    private var words: WordMask?
     private var raws: [SHA256Digest] = []
     /// Only for lookups, because its order is random.
     private var keptRaws: Set<SHA256Digest> = []
@@ -100,6 +101,19 @@ package struct RedactionPlan: Sendable {
         redaction.clearsPreview = record.lastMessage?.at == row.head.at
     }
 
+    /// Plans the removal of words. `salt` is that of the redacting command.
+    package init(words places: WordPlaces, of record: CaseRecord, salt: [UInt8]) {
+        redaction = EntryRedaction(words: places)
+        files = []
+        title = nil
+        conversation = nil
+        text = ""
+        removedFiles = []
+        scheduledEntry = nil
+        self.salt = salt
+        words = WordMask(places, of: record)
+    }
+
     /// Returns the title that the message's command took from it: a subject, or its first line.
     private static func title(from event: CaseEvent, text: String, in row: DecodedRow) -> String? {
         for item in row.items {
@@ -120,8 +134,11 @@ package struct RedactionPlan: Sendable {
     /// Returns the new bytes of a row, or nil if it stays as it is.
     package mutating func rewrite(_ old: DecodedRow) -> ChangeRow? {
         var new = old
-        new.forCustomer.items = old.forCustomer.items.map { rewritten($0, in: old) }
-        new.forStaff.items = old.forStaff.items.map { rewritten($0, in: old) }
+        if words == nil {
+            new.forCustomer.items = old.forCustomer.items.map { rewritten($0, in: old) }
+            new.forStaff.items = old.forStaff.items.map { rewritten($0, in: old) }
+        }
+        words?.rewrite(&new)
         for (before, item) in zip(old.items, new.items) {
             if item.isRedacted, old.number(of: item) == scheduledEntry {
                 redaction.clearsSchedule = true
@@ -141,6 +158,7 @@ package struct RedactionPlan: Sendable {
         (row.names, row.salt) = (old.names, actor.encodedBytes)
         row.publicContents = new.forCustomer.encodedBytes
         row.staffContents = new.forStaff.encodedBytes
+        redaction.recordTexts = words?.recordTexts ?? []
         redaction.rows.append(.init(version: old.head.version, digest: row.rewrittenDigest))
         return row
     }
@@ -204,7 +222,7 @@ extension Interaction {
 
     /// The details that a redacted message keeps: who wrote to whom, and when. Replies, bounces and
     /// threads depend on them. This is an allowlist, so new details are removed by default.
-    fileprivate static let envelopeNames: Set<String> = [
+    static let envelopeNames: Set<String> = [
         "from", "from-name", "to", "through", "reply-to", "automatic", "automatic-answer",
         "language", "direction", "startedAt", "endedAt", "durationSeconds", "widget",
         "event", "agent",
@@ -265,8 +283,9 @@ extension CaseEvent {
 }
 
 extension CaseRecord {
-    /// Removes the case's own copies of a redacted message.
+    /// Removes the case's own copies of a redacted message, or of redacted words.
     mutating func apply(_ redaction: EntryRedaction) {
+        mask(redaction.recordTexts)
         if redaction.clearsTitle { title = "Case \(id)" }
         if redaction.clearsPreview { lastMessage?.text = "" }
         if redaction.cancelsReply, undelivered > 0 { undelivered -= 1 }

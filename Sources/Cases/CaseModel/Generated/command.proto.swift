@@ -668,8 +668,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case receiveMerge(MergeSource)
     /// Removes the target's link to a source, if that link is older than `version`.
     case unlinkMerge(MergeSource)
-    /// Permanently removes one message, or its attachment at a position that starts at 1.
-    case redact(entry: UInt64, attachment: UInt32)
+    /// Permanently removes one message, its attachment at a position that starts at 1, or words.
+    case redact(entry: UInt64, attachment: UInt32, words: WordPlaces? = nil)
     /// Stores a reply that a timer sends.
     case scheduleReply(text: String, sendAt: Timestamp, resolves: Bool)
     /// Sends the scheduled reply. The shard applies `CaseCommand.reply(scheduled:)` in its place.
@@ -943,8 +943,9 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.put(142, value142)
         case .unlinkMerge(let value143):
             writer.put(143, value143)
-        case .redact(let value1, let value2):
+        case .redact(let value1, let value2, let value3):
             let end = writer.count
+            writer.optional(3, value3)
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(145, since: end)
@@ -1206,7 +1207,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             self = .unlinkMerge(try reader.take())
         case 145:
             let outer = try reader.enter()
-            self = .redact(entry: try reader.plain(1), attachment: try reader.plain(2))
+            self = .redact(entry: try reader.plain(1), attachment: try reader.plain(2), words: try reader.optional(3))
             try reader.leave(outer)
             try reader.advance()
         case 150:
@@ -1277,13 +1278,89 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.undoMerge(let left1), .undoMerge(let right1)): return left1 == right1
         case (.receiveMerge(let left142), .receiveMerge(let right142)): return left142 == right142
         case (.unlinkMerge(let left143), .unlinkMerge(let right143)): return left143 == right143
-        case (.redact(let left1, let left2), .redact(let right1, let right2)): return left1 == right1 && left2 == right2
+        case (.redact(let left1, let left2, let left3), .redact(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
         case (.scheduleReply(let left1, let left2, let left3), .scheduleReply(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3 == right3
         case (.sendScheduledReply(let left1), .sendScheduledReply(let right1)): return left1 == right1
         case (.cancelScheduledReply(let left1, let left2), .cancelScheduledReply(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.holdReply(let left153), .holdReply(let right153)): return left153 == right153
         default: return true
         }
+    }
+}
+
+/// The places of the words to redact in one case. A node finds them, so that no command, entry or
+/// backup has to hold the words.
+package struct WordPlaces: Hashable, Sendable, ProtoMessage {
+    package var entries: [EntryPlaces]
+
+    package init(
+        entries: [EntryPlaces] = []
+    ) {
+        self.entries = entries
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.entries)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entries = try reader.repeated(1)
+    }
+}
+
+/// The places in one history entry. Its raw message is deleted, even if `texts` is empty.
+package struct EntryPlaces: Hashable, Sendable, ProtoMessage {
+    package var entry: UInt64
+    /// The time of the entry. After a restore, another entry may have the same number.
+    package var writtenAt: Timestamp
+    package var texts: [TextPlaces]
+
+    package init(
+        entry: UInt64 = 0,
+        writtenAt: Timestamp,
+        texts: [TextPlaces] = []
+    ) {
+        self.entry = entry
+        self.writtenAt = writtenAt
+        self.texts = texts
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.texts)
+        writer.plain(2, self.writtenAt)
+        writer.plain(1, self.entry)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.writtenAt = try reader.plain(2)
+        self.texts = try reader.repeated(3)
+    }
+}
+
+/// The bytes to overwrite in one text.
+package struct TextPlaces: Hashable, Sendable, ProtoMessage {
+    /// The text's index in the order of `changeFreeTexts`.
+    package var text: UInt32
+    /// The start and the end of each range of UTF-8 bytes, in turn.
+    package var bounds: [UInt32]
+
+    package init(
+        text: UInt32 = 0,
+        bounds: [UInt32] = []
+    ) {
+        self.text = text
+        self.bounds = bounds
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.bounds)
+        writer.plain(1, self.text)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.bounds = try reader.repeated(2)
     }
 }
 

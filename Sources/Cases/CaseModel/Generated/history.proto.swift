@@ -553,7 +553,7 @@ package enum CaseEvent: Hashable, Sendable, ProtoMessage {
     case mergeReceived(MergeSource)
     /// The named case is not merged into this one any more.
     case mergeUnlinked(CaseID)
-    /// A supervisor removed one message or attachment.
+    /// A supervisor removed one message or attachment, or words.
     indirect case redacted(EntryRedaction)
     /// Staff wrote a reply to be sent later.
     indirect case replyScheduled(ScheduledMessage)
@@ -1043,7 +1043,7 @@ package struct ScheduledMessage: Hashable, Sendable, ProtoMessage, CustomReflect
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
-/// The removal of one message or attachment.
+/// The removal of one message or attachment, or of words.
 package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
     /// A row that no longer matches its audit entry. The chain vouches for it through this event.
     package struct Row: Hashable, Sendable, ProtoMessage {
@@ -1071,11 +1071,11 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
         }
     }
 
-    /// The number of the message's history entry.
+    /// The number of the message's history entry, or 0 for words.
     package var entry: UInt64
     /// The attachment's position, starting at 1, or 0 for the whole message.
     package var attachment: UInt32
-    /// The message's row, and the rows that repeated its title.
+    /// The rows that were rewritten.
     package var rows: [EntryRedaction.Row]
     /// True if the case's present title came from the message.
     package var clearsTitle: Bool
@@ -1085,6 +1085,10 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
     package var cancelsReply: Bool
     /// True if the case's scheduled reply is the message, or repeats it.
     package var clearsSchedule: Bool
+    /// Set if words were removed.
+    package var words: WordPlaces?
+    /// The places of the words in the case's own texts, such as its title.
+    package var recordTexts: [TextPlaces]
 
     package init(
         entry: UInt64 = 0,
@@ -1093,7 +1097,9 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
         clearsTitle: Bool = false,
         clearsPreview: Bool = false,
         cancelsReply: Bool = false,
-        clearsSchedule: Bool = false
+        clearsSchedule: Bool = false,
+        words: WordPlaces? = nil,
+        recordTexts: [TextPlaces] = []
     ) {
         self.entry = entry
         self.attachment = attachment
@@ -1102,9 +1108,13 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
         self.clearsPreview = clearsPreview
         self.cancelsReply = cancelsReply
         self.clearsSchedule = clearsSchedule
+        self.words = words
+        self.recordTexts = recordTexts
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(9, self.recordTexts)
+        writer.optional(8, self.words)
         writer.plain(7, self.clearsSchedule)
         writer.plain(6, self.cancelsReply)
         writer.plain(5, self.clearsPreview)
@@ -1122,6 +1132,8 @@ package struct EntryRedaction: Hashable, Sendable, ProtoMessage {
         self.clearsPreview = try reader.plain(5)
         self.cancelsReply = try reader.plain(6)
         self.clearsSchedule = try reader.plain(7)
+        self.words = try reader.optional(8)
+        self.recordTexts = try reader.repeated(9)
     }
 }
 

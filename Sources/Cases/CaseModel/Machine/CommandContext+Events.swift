@@ -126,7 +126,7 @@ extension CommandContext {
             return [.deliveryEnded(report)]
         case .erase(let reason):
             return [.erased(reason: reason)]
-        case .redact(let entry, let attachment):
+        case .redact(let entry, let attachment, _):
             return [.redacted(facts.redaction ?? .init(entry: entry, attachment: attachment))]
         case .markRead:
             return [.fieldChanged(name: FieldName.unread, from: "yes", to: "")]

@@ -93,8 +93,8 @@ enum ContentCheck {
                 "links",
                 CaseLimits.linksMax
             )
-        case .redact(let entry, _):
-            guard entry > 0 else { throw .missing(field: "entry") }
+        case .redact(let entry, _, let words):
+            guard entry > 0 || words != nil else { throw .missing(field: "entry") }
         case .review(let review):
             guard (1...5).contains(review.mark) else {
                 throw .invalid(field: "mark", reason: "not 1 to 5")

@@ -671,7 +671,7 @@ package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A message or attachment that has been redacted.
+/// A message, an attachment or words that have been redacted.
 package struct PastRedaction: Hashable, Sendable, ProtoMessage {
     package var caseID: CaseID
     package var entry: UInt64
@@ -679,20 +679,25 @@ package struct PastRedaction: Hashable, Sendable, ProtoMessage {
     package var attachment: UInt32
     /// The time of the message. After a restore, another message may have the same number.
     package var writtenAt: Timestamp
+    /// If set, `entry` is 0.
+    package var words: WordPlaces?
 
     package init(
         caseID: CaseID,
         entry: UInt64 = 0,
         attachment: UInt32 = 0,
-        writtenAt: Timestamp
+        writtenAt: Timestamp,
+        words: WordPlaces? = nil
     ) {
         self.caseID = caseID
         self.entry = entry
         self.attachment = attachment
         self.writtenAt = writtenAt
+        self.words = words
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(5, self.words)
         writer.plain(4, self.writtenAt)
         writer.plain(3, self.attachment)
         writer.plain(2, self.entry)
@@ -704,6 +709,7 @@ package struct PastRedaction: Hashable, Sendable, ProtoMessage {
         self.entry = try reader.plain(2)
         self.attachment = try reader.plain(3)
         self.writtenAt = try reader.plain(4)
+        self.words = try reader.optional(5)
     }
 }
 

@@ -12,6 +12,15 @@ package struct CaseText: Hashable, Sendable {
     package static let bytesMax = 1_000_000
     /// The maximum size of the history that is read for them, which includes the HTML of emails.
     static let historyBytesMax = 16_000_000
+    /// The maximum size of the quoted histories that are read, newest first.
+    static let quotesBytesMax = 2_000_000
+}
+
+extension CaseText {
+    /// The lines, without the quote marks and spaces at their beginning.
+    fileprivate var lines: [ArraySlice<UInt8>] {
+        Array(text.utf8).split(separator: 10).map { line in line.drop { $0 == 62 || $0 == 32 } }
+    }
 }
 
 extension CaseRecord {
@@ -54,8 +63,8 @@ extension CaseEvent {
 
 extension ShardReader {
     /// Returns the texts in which a search finds the case: those of the record, title first, then
-    /// those of the history, newest first. They include internal notes, so they are for staff only.
-    /// An erased case has none.
+    /// those of the history, newest first, then the lines that only emails' quotations have. They
+    /// include internal notes, so they are for staff only. An erased case has none.
     ///
     /// Reading ends with the text that reaches `bytesMax`, which is cut there.
     package func texts(
@@ -87,6 +96,7 @@ extension ShardReader {
             }
         }
         add(record.searchableTexts, entry: 0)
+        var (quotes, quotedBytes): ([CaseText], Int) = ([], 0)
         let select = try sql.statement(
             "SELECT head, public, staff FROM changes WHERE case_id = ? ORDER BY last_entry DESC",
             [record.id]
@@ -102,7 +112,22 @@ extension ShardReader {
             )
             for entry in entries.reversed() {
                 add(entry.event.searchableTexts, entry: entry.number)
+                guard let quote = entry.event.interaction?.fullText, !quote.isEmpty,
+                    quotedBytes < CaseText.quotesBytesMax
+                else { continue }
+                quotes.append(CaseText(entry: entry.number, text: quote))
+                quotedBytes += quote.utf8.count
             }
+        }
+        // Each email of a thread repeats the earlier ones, which must not use up the limit.
+        if left > 0, !quotes.isEmpty {
+            var known = Set(texts.flatMap(\.lines))
+            for quote in quotes.reversed() {
+                let lines = quote.lines.filter { known.insert($0).inserted }
+                let text = String(decoding: Array(lines.joined(separator: [10])), as: UTF8.self)
+                add([text], entry: quote.entry)
+            }
+            cost += quotedBytes / (CaseText.quotesBytesMax / CaseText.bytesMax)
         }
         cost += bytesMax - max(left, 0) + read / (CaseText.historyBytesMax / CaseText.bytesMax)
         return texts

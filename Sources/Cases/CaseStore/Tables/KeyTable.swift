@@ -32,7 +32,9 @@ struct KeyTable {
             #if CASECLUSTER_FAULTS
             if DeliberateFault.ignoresRequestHash.isOn { return .remembered(try row.value(2)) }
             #endif
-            return row.bytes(1) == requestHash.bytes ? .remembered(try row.value(2)) : .otherContent
+            // A redaction clears the hash.
+            let isSame = row.byteCount(1) == 0 || row.bytes(1) == requestHash.bytes
+            return isSame ? .remembered(try row.value(2)) : .otherContent
         }
         return found ?? .unknown
     }

@@ -86,8 +86,8 @@ extension ShardWriter {
             {
                 return .failure(.invalid(field: "entry", reason: "is internal, or no message"))
             }
-            if case .redact(let entry, let attachment) = command.action, let stored {
-                return try redact(entry, attachment, command, on: stored, facts, &changes)
+            if case .redact(let entry, let attachment, let words) = command.action, let stored {
+                return try redact(entry, attachment, words, command, on: stored, facts, &changes)
             }
             if case .sendScheduledReply = command.action, let stored {
                 return try sendScheduledReply(of: stored.record, command, &changes)

@@ -3,11 +3,12 @@ import Primitives
 import ReplicaStore
 
 extension ShardWriter {
-    /// Removes one message or attachment from a case's rows, files and outbox. The state machine
-    /// must have accepted the command, so that only a supervisor can cause this walk.
+    /// Removes a message, an attachment or words from a case's rows, files and outbox. The state
+    /// machine must have accepted the command, so that only a supervisor can cause this walk.
     func redact(
         _ entry: UInt64,
         _ attachment: UInt32,
+        _ words: WordPlaces?,
         _ command: CaseCommand,
         on stored: StoredCase,
         _ facts: ShardFacts,
@@ -15,20 +16,28 @@ extension ShardWriter {
     ) throws(StoreError) -> Result<CaseReceipt, CaseRefusal> {
         let (id, time) = (stored.record.id, memory.state.shardTime)
         var found: DecodedRow?
-        try history.forEachRow(of: id) { _, row in if row.holds(entry) { found = row } }
         var plan: RedactionPlan
-        do throws(CaseRefusal) {
-            plan = try RedactionPlan(
-                entry: entry,
-                attachment: attachment,
-                in: found,
-                of: stored.record,
-                salt: command.salt
-            )
-        } catch { return .failure(error) }
-        var rows: [(position: UInt64, row: ChangeRow)] = []
+        if let words {
+            plan = RedactionPlan(words: words, of: stored.record, salt: command.salt)
+        } else {
+            try history.forEachRow(of: id) { _, row in if row.holds(entry) { found = row } }
+            do throws(CaseRefusal) {
+                plan = try RedactionPlan(
+                    entry: entry,
+                    attachment: attachment,
+                    in: found,
+                    of: stored.record,
+                    salt: command.salt
+                )
+            } catch { return .failure(error) }
+        }
+        var rows: [(position: UInt64, at: Timestamp, row: ChangeRow)] = []
         try history.forEachRow(of: id) { position, row in
-            if let new = plan.rewrite(row) { rows.append((position, new)) }
+            if let new = plan.rewrite(row) { rows.append((position, row.head.at, new)) }
+        }
+        // Without places, the entry only records that words left the cases merged with this one.
+        if words?.entries.isEmpty == false, rows.isEmpty {
+            return .failure(.alreadyDone(action: .redact))
         }
         let unsent = attachment == 0 ? try deliveries.find(id, entry, copy: 0) : nil
         plan.redaction.cancelsReply = unsent?.isAwaited == true
@@ -37,7 +46,10 @@ extension ShardWriter {
         let result = CaseMachine.step(stored.record, command, at: time, facts: facts)
         guard case .success(let step) = result else { return result.map(\.receipt) }
 
-        for (position, row) in rows { try history.rewrite(row, at: position) }
+        for (position, writtenAt, row) in rows {
+            try history.rewrite(row, at: position)
+            try forgetRequests(of: id, at: writtenAt)
+        }
         for raw in plan.unusedRaws { try history.eraseRaw(raw, of: id) }
         for file in plan.files { try files.erase(file, of: id) }
         if attachment == 0 { try deliveries.removeAll(of: id, entry: entry) }
@@ -52,27 +64,60 @@ extension ShardWriter {
         memory.state.erasedIndex = memory.state.appliedIndex
         return .success(step.receipt)
     }
+
+    /// Clears the digests of the requests that changed a case at `time`, because the removed text
+    /// could be guessed from them. Their keys then answer any request with the stored result.
+    private func forgetRequests(of id: CaseID, at time: Timestamp) throws(StoreError) {
+        // The keys are in the order of their times, which have no index.
+        let next = "SELECT at FROM keys WHERE seq >= ? ORDER BY seq LIMIT 1"
+        var (low, high): (UInt64, UInt64) = (0, memory.state.appliedIndex.rawValue + 1)
+        while low < high {
+            let middle = (low + high) / 2
+            let found = try sql.first(next, middle) { $0.instant(0) }
+            if let found, found < time { low = middle + 1 } else { high = middle }
+        }
+        let select = "SELECT seq, at, result FROM keys WHERE seq >= ? ORDER BY seq"
+        var keys: [UInt64] = []
+        _ = try sql.first(select, low) { row -> Bool? in
+            guard row.instant(1) == time else { return true }
+            let result: ShardResult = try row.value(2)
+            if case .accepted(let receipt) = result, receipt.id == id { keys.append(row.bits(0)) }
+            return nil
+        }
+        for seq in keys { try sql.run("UPDATE keys SET request_hash = x'' WHERE seq = ?", seq) }
+    }
 }
 
 extension ShardReader {
     /// Returns the redactions that were made at or after `start`, oldest first.
     package func redactions(since start: Timestamp) throws(StoreError) -> [PastRedaction] {
         let select = """
-            SELECT case_id, number, attachment, written_at FROM redactions
-            WHERE at >= ? ORDER BY position
+            SELECT case_id, number, attachment, written_at, staff
+            FROM redactions JOIN changes USING (position, case_id)
+            WHERE redactions.at >= ? ORDER BY position
             """
-        return try sql.all(select, start) {
-            PastRedaction(
-                caseID: try $0.caseID(0),
-                entry: $0.bits(1),
-                attachment: UInt32(clamping: $0.integer(2)),
-                writtenAt: $0.instant(3)
+        return try sql.all(select, start) { row in
+            let contents: ChangeContents = try row.value(4)
+            var past = PastRedaction(
+                caseID: try row.caseID(0),
+                entry: row.bits(1),
+                attachment: UInt32(clamping: row.integer(2)),
+                writtenAt: row.instant(3)
             )
+            for case .redacted(let redaction) in contents.items.map(\.event) {
+                past.words = redaction.words
+            }
+            return past
         }
     }
 
-    /// Whether a restored shard still has the message or attachment that was redacted later.
+    /// Whether a restored shard still has the message or attachment that was redacted later. For
+    /// words, whether it may have them: the command skips the places that it lacks.
     package func isUndone(_ past: PastRedaction) throws(StoreError) -> Bool {
+        guard past.entry > 0 else {
+            let isKept = try record(past.caseID)?.isErased == false
+            return isKept && past.words?.entries.isEmpty == false
+        }
         let found = try entries(
             of: past.caseID,
             after: past.entry - 1,

@@ -247,11 +247,13 @@ extension CaseOperation {
         }))
     }
 
-    /// As a supervisor, permanently remove one message or attachment.
+    /// As a supervisor, permanently remove one message or attachment, or chosen words.
     ///
-    /// The raw email and a title that came from the message go too, and an unsent email is not sent.
-    /// The audit trail is kept. Quotes in other messages, and a case that was split off, are not changed.
-    public static func redact(entry: UInt64, attachment: UInt32 = 0) -> CaseOperation {
+    /// With a message go its raw email and a title that came from it, and an unsent email is not sent.
+    /// Words are overwritten with X in every text of the case and of the cases merged with it, also in
+    /// quotations, and the raw emails that hold them go. The audit trail is kept. A follow-up, and a
+    /// case that was split off, are not changed.
+    public static func redact(entry: UInt64 = 0, attachment: UInt32 = 0) -> CaseOperation {
         CaseOperation(.redact(.with {
             $0.entry = entry
             $0.attachment = attachment

@@ -823,6 +823,20 @@ extension CaseClient {
             _ = try await client.write(CasesMethods.readMention, .with { $0.caseID = caseID; $0.through = through }, options)
         }
 
+        /// Finds the places from which the action `redact` would remove some words, and changes nothing.
+        /// For supervisors.
+        /// - Parameters:
+        ///   - caseID: The 13-character case ID. Required.
+        ///   - words: See `RedactAction.words`. Required.
+        ///   - options: The deadline and token of this call.
+        public func previewRedaction(
+            _ caseID: CaseID,
+            words: [String],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> RedactionPreview {
+            try await client.read(CasesMethods.previewRedaction, .with { $0.caseID = caseID; $0.words = words }, options)
+        }
+
         /// Recomputes a case's audit chain from its entries.
         /// - Parameters:
         ///   - caseID: The 13-character case ID. Required.

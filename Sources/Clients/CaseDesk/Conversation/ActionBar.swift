@@ -34,7 +34,7 @@ struct ActionBar: Component {
             icon: .more,
             key: ".",
             isOpen: rest.contains(where: forms.isRefused) || forms.isNoteRefused,
-            items: forms.resolveWithNote + rest.map { forms.html($0) } + mergeLink + redactLink
+            items: forms.resolveWithNote + rest.map { forms.html($0) } + mergeLink + redactLinks
         )
         return
             #"<div class="moves">\#(next.map { forms.html($0, isNext: true) })\#(fixed)\#(more)</div>"#
@@ -51,15 +51,19 @@ struct ActionBar: Component {
         ]
     }
 
-    private var redactLink: [HTML] {
+    private var redactLinks: [HTML] {
         guard record.actions.contains("redact") else { return [] }
-        let title = t("Redact a message")
-        return [
+        let view = forms.content.view
+        let pages = [
+            (t("Redact words"), RedactWordsPage.path(record.id, view)),
+            (t("Redact a message"), RedactPage.path(record.id, view)),
+        ]
+        return pages.map { title, path -> HTML in
             """
-            <a class="button" href="\(RedactPage.path(record.id, forms.content.view))" data-command="\(title)">\
+            <a class="button" href="\(path)" data-command="\(title)">\
             \(Icon.bin.html())<span>\(title)</span></a>
             """
-        ]
+        }
     }
 
     /// Says why a button is unavailable.

@@ -62,6 +62,7 @@ struct EventLine {
         case (.scheduledReply, "discarded"): t.markup("Scheduled reply removed by \(actor)")
         case (.field, _): fieldChange
         case (.survey, _): t.markup("\(actor) gave a satisfaction rating of \(entry.to) out of 5")
+        case (.redaction, "words"): t.markup("Words were redacted by \(actor)")
         case (.redaction, _):
             entry.to.isEmpty
                 ? t.markup("A message was redacted by \(actor)")

@@ -27,7 +27,7 @@ struct RedactPage: Component {
     var html: HTML {
         let title = t("Redact a message")
         let hint = t(
-            "The original email goes too, and so does a title that came from the message. Quotes in other messages stay, and emails that have been sent can't be recalled."
+            "The original email goes too, and so does a title that came from the message. To remove quotes of it too, use Redact words. Emails that have been sent can't be recalled."
         )
         let choices: HTML = "\(history.entries.flatMap(choices))"
         let fields: HTML = """

@@ -3,7 +3,7 @@ import Hummingbird
 import WebPages
 
 extension Area {
-    /// The page on which a supervisor removes one message or attachment.
+    /// The pages on which a supervisor removes a message, an attachment or words.
     static let redact = Area(loads: ["Redact"], routes: DeskRoutes.addRedact)
 }
 
@@ -23,6 +23,70 @@ extension DeskRoutes {
             let id = try CaseID(checking: context.parameters.require("case"))
             return try await redact(session, id, Form(session.t, values))
         }
+        staffPage(router, "redact/:case/words") { session, request, context in
+            guard session.seesCases else { return .redirect(to: Self.home(of: session.me)) }
+            let id = try CaseID(checking: context.parameters.require("case"))
+            let form = Form(session.t, try FormValues(query: request))
+            return html(try await wordsPage(session, id, form, found: nil).html)
+        }
+        form(router, "redact/:case/words") { session, _, context, values in
+            guard session.seesCases else { return Response(status: .forbidden) }
+            let id = try CaseID(checking: context.parameters.require("case"))
+            return try await redactWords(session, id, Form(session.t, values))
+        }
+    }
+
+    /// Shows the places of the words, or removes them once that is confirmed.
+    private func redactWords(
+        _ session: Session,
+        _ id: CaseID,
+        _ given: Form
+    ) async throws -> Response {
+        var form = given
+        var found: RedactionPreview?
+        let words = form.required("words").split(whereSeparator: \.isNewline)
+            .filter { !$0.allSatisfy(\.isWhitespace) }.map(String.init)
+        let isConfirmed = form["step"] == "confirm" && !form.required("sure").isEmpty
+        let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)
+        do throws(CaseClientError) {
+            if isConfirmed, form.isValid {
+                try await client.cases.execute(.redact(words: words), on: id, options: options)
+                let view = DeskView(form["view"]) ?? .mine
+                return .redirect(to: "/desk/\(view.address)/\(id)?done=redact")
+            }
+            if !words.isEmpty {
+                found = try await client.cases.previewRedaction(id, words: words, options: options)
+            }
+        } catch {
+            guard Self.isForms(error) else { throw error }
+            form.reject("words", session.t.refusal(error, namesField: false))
+        }
+        if words.contains(where: { $0.count < 3 }) {
+            form = given
+            form.reject("words", session.t("Each line needs at least 3 characters."))
+        } else if let none = found, none.places == 0, none.originals == 0 {
+            found = nil
+            form.reject("words", session.t("These words are not in this case."))
+        }
+        let page = try await wordsPage(withSidebar(session), id, form, found: found)
+        return html(page.html, status: form.isValid ? .ok : .badRequest)
+    }
+
+    private func wordsPage(
+        _ session: Session,
+        _ id: CaseID,
+        _ form: Form,
+        found: RedactionPreview?
+    ) async throws -> RedactWordsPage {
+        let page = try await redactPage(session, id, form)
+        return RedactWordsPage(
+            session: session,
+            record: page.record,
+            entries: page.history.entries,
+            form: form,
+            found: found,
+            key: page.key
+        )
     }
 
     private func redact(_ session: Session, _ id: CaseID, _ given: Form) async throws -> Response {

@@ -187,10 +187,21 @@ struct EraseVerb: CaseVerb {
 
 struct RedactVerb: CaseVerb {
     @Option(help: "The message's number in the case's history.")
-    var entry: UInt64
+    var entry: UInt64?
 
     @Option(help: "Remove only the attachment at this position, starting at 1.")
     var attachment: UInt32?
+
+    @Option(
+        help: """
+            Remove these words from every text of the case. Repeatable. Use - for standard input, \
+            one phrase a line, which keeps them out of your shell's history.
+            """
+    )
+    var words: [String] = []
+
+    @Flag(help: "Only show where the words are.")
+    var dryRun = false
 
     @Flag(help: "Do not ask for confirmation.")
     var yes = false
@@ -199,13 +210,60 @@ struct RedactVerb: CaseVerb {
 
     func validate() throws {
         guard attachment != 0 else { throw ValidationError("--attachment starts at 1.") }
+        guard words.isEmpty ? entry != nil : entry == nil && attachment == nil else {
+            throw ValidationError("Give either --entry or --words.")
+        }
+        guard !dryRun || !words.isEmpty else { throw ValidationError("--dry-run needs --words.") }
     }
 
     func action() throws -> CaseOperation {
-        let what = (attachment.map { "attachment \($0) of " } ?? "") + "entry \(entry)"
+        let number = entry ?? 0
+        let what = (attachment.map { "attachment \($0) of " } ?? "") + "entry \(number)"
         if !yes { try Terminal.confirm("Remove \(what) from case \(target.caseID), for good?") }
-        return .redact(entry: entry, attachment: attachment ?? 0)
+        return .redact(entry: number, attachment: attachment ?? 0)
     }
+
+    func run() async throws {
+        guard !words.isEmpty else { return try await target.perform { _ in try action() } }
+        var lines: [String] = []
+        for given in words {
+            lines += try Texts.read(given).split(whereSeparator: \.isNewline).map(String.init)
+        }
+        let phrases = lines
+        guard dryRun else {
+            return try await target.perform { session in
+                if !yes, !words.contains("-"), Terminal.canAsk {
+                    let summary = try await preview(phrases, session).summary
+                    try Terminal.confirm("\(summary). Remove the words, for good?")
+                }
+                return .redact(words: phrases)
+            }
+        }
+        try await Session.run(target.global, key: nil) { session in
+            let found = try await preview(phrases, session)
+            let places = found.excerpts.map { place -> String in
+                let text = place.text.map(\.text).joined()
+                return "\(place.caseIDText)  entry \(place.entry)  \(text)\n"
+            }
+            try session.show(
+                ["places": UInt64(found.places), "originals": UInt64(found.originals)],
+                printable(places.joined() + found.summary + "\n", keepLines: true)
+            )
+        }
+    }
+
+    private func preview(_ phrases: [String], _ session: Session) async throws -> RedactionPreview {
+        let id = try CaseID(checking: target.caseID)
+        return try await session.client.cases.previewRedaction(
+            id,
+            words: phrases,
+            options: session.call
+        )
+    }
+}
+
+extension RedactionPreview {
+    fileprivate var summary: String { "Places: \(places). Originals to delete: \(originals)" }
 }
 
 struct UpdateVerb: CaseVerb {

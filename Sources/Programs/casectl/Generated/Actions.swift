@@ -519,8 +519,8 @@ extension EraseVerb: TextCommand {
 extension RedactVerb {
     static let configuration = CommandConfiguration(
         commandName: "redact",
-        abstract: "As a supervisor, permanently remove one message or attachment.",
-        discussion: "The raw email and a title that came from the message go too, and an unsent email is not sent. The audit trail is kept. Quotes in other messages, and a case that was split off, are not changed.\n\nEXAMPLES\n  casectl case redact ID --entry 4\n  casectl case redact ID --entry 4 --attachment 1"
+        abstract: "As a supervisor, permanently remove one message or attachment, or chosen words.",
+        discussion: "With a message go its raw email and a title that came from it, and an unsent email is not sent. Words are overwritten with X in every text of the case and of the cases merged with it, also in quotations, and the raw emails that hold them go. The audit trail is kept. A follow-up, and a case that was split off, are not changed.\n\nEXAMPLES\n  casectl case redact ID --entry 4\n  casectl case redact ID --entry 4 --attachment 1\n  casectl case redact ID --words - < words.txt"
     )
 }
 

@@ -295,7 +295,7 @@ package struct ErasedCases: Hashable, Sendable, ProtoMessage {
     package var ids: [CaseID]
     /// The erased customer profiles.
     package var profiles: [CaseID]
-    /// The messages and attachments that have been redacted, which a restore redacts again.
+    /// The messages, attachments and words that have been redacted, which a restore redacts again.
     package var redactions: [PastRedaction]
 
     package init(

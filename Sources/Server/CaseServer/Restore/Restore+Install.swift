@@ -219,7 +219,11 @@ extension Restore {
         let commands =
             erasures + profiles.map { ShardCommand.eraseProfile($0) }
             + redactions.map {
-                let action = CaseAction.redact(entry: $0.entry, attachment: $0.attachment)
+                let action = CaseAction.redact(
+                    entry: $0.entry,
+                    attachment: $0.attachment,
+                    words: $0.words
+                )
                 return Self.command(action, on: $0.caseID, key: Hex.encode($0.encodedBytes))
             }
         let entries = Self.entries(
@@ -231,7 +235,7 @@ extension Restore {
             guard case .answered(.refused(let refusal), _) = result.outcome else { continue }
             switch refusal {
             // The restored case is in the Trash, as the guide says. A whole message may also have gone
-            // before its attachment.
+            // before its attachment, and the restored case may lack the redacted words.
             case .wrongStatus(.redact, _), .wrongStatus(.note, _), .alreadyDone(.redact): break
             default: throw refusal
             }

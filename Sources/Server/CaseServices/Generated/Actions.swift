@@ -43,7 +43,7 @@ extension ExecuteRequest {
         case .markSpam: .markSpam
         case .restore: .restore
         case .erase(let body): .erase(reason: body.reason)
-        case .redact(let body): .redact(entry: body.entry, attachment: body.attachment)
+        case .redact(let body): try body.action(directory)
         case .update(let body): try body.action(directory)
         case .addTag(let body): try .addTag(Check.required(body.text, "add_tag.text"))
         case .removeTag(let body): try .removeTag(Check.required(body.text, "remove_tag.text"))

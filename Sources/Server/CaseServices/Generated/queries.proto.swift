@@ -37,6 +37,7 @@ enum ShardQuestion {
         110: ReadCreation.self,
         140: ReadFilePart.self,
         141: CheckReplica.self,
+        145: FindWords.self,
         130: ReadCustomer.self,
         131: ReadProfile.self,
         132: FindProfiles.self,
@@ -78,6 +79,7 @@ extension PassHint { static let fieldNumber: UInt64 = 95 }
 extension ReadCreation { static let fieldNumber: UInt64 = 110 }
 extension ReadFilePart { static let fieldNumber: UInt64 = 140 }
 extension CheckReplica { static let fieldNumber: UInt64 = 141 }
+extension FindWords { static let fieldNumber: UInt64 = 145 }
 extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
 extension ReadProfile { static let fieldNumber: UInt64 = 131 }
 extension FindProfiles { static let fieldNumber: UInt64 = 132 }
@@ -236,6 +238,83 @@ package struct GetRawMessage: Hashable, Sendable, ProtoMessage {
         self.caller = try reader.plain(1)
         self.id = try reader.plain(2)
         self.request = try reader.plain(3)
+    }
+}
+
+/// Finds the words to redact in the next few entries of a case. The caller has checked the rights.
+package struct FindWords: Hashable, Sendable, ProtoMessage {
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        package var entries: [EntryPlaces]
+        /// See `v1.RedactionPreview` for these three.
+        package var places: UInt32
+        package var originals: UInt32
+        package var excerpts: [RedactionExcerpt]
+        /// The next query's `after`, or 0 at the end of the history.
+        package var next: UInt64
+
+        package init(
+            entries: [EntryPlaces] = [],
+            places: UInt32 = 0,
+            originals: UInt32 = 0,
+            excerpts: [RedactionExcerpt] = [],
+            next: UInt64 = 0
+        ) {
+            self.entries = entries
+            self.places = places
+            self.originals = originals
+            self.excerpts = excerpts
+            self.next = next
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(5, self.next)
+            writer.repeated(4, self.excerpts)
+            writer.plain(3, self.originals)
+            writer.plain(2, self.places)
+            writer.repeated(1, self.entries)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.entries = try reader.repeated(1)
+            self.places = try reader.plain(2)
+            self.originals = try reader.plain(3)
+            self.excerpts = try reader.repeated(4)
+            self.next = try reader.plain(5)
+        }
+    }
+
+    package var id: CaseID
+    package var words: [String]
+    /// The number of the last entry that has been searched.
+    package var after: UInt64
+
+    package init(
+        id: CaseID,
+        words: [String] = [],
+        after: UInt64 = 0
+    ) {
+        self.id = id
+        self.words = words
+        self.after = after
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.after)
+        writer.repeated(2, self.words)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.words = try reader.repeated(2)
+        self.after = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.words.hasSameBytes(as: right.words) else { return false }
+        guard left.after == right.after else { return false }
+        return true
     }
 }
 

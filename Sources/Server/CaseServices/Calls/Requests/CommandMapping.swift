@@ -196,6 +196,16 @@ extension SplitAction {
     }
 }
 
+extension RedactAction {
+    /// `RedactionService` adds the places of the words.
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        guard words.isEmpty || entry == 0 && attachment == 0 else {
+            throw RequestError("redact.words", "can't be combined with an entry or an attachment")
+        }
+        return .redact(entry: entry, attachment: attachment)
+    }
+}
+
 extension MergeAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         .merge(MergeOrder(target: try CaseID(field: "merge.into", intoText)))

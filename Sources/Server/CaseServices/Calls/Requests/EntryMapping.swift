@@ -125,6 +125,7 @@ extension CaseEntry {
         case .surveySubmitted(let survey):
             set(.survey, text: survey.text, field: "rating", to: String(survey.rating))
         case .erased(let reason): set(.erased, text: reason)
+        case .redacted(let redaction) where redaction.words != nil: set(.redaction, field: "words")
         case .redacted(let redaction):
             let position = redaction.attachment == 0 ? "" : "\(redaction.attachment)"
             set(.redaction, from: "\(redaction.entry)", to: position)

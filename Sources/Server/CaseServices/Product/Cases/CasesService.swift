@@ -93,7 +93,8 @@ struct CasesService: Sendable {
             do throws(RequestError) {
                 action = try request.caseAction(directory: context.directory)
             } catch { throw WireError(error) }
-            let scope = try context.scope(actor, CasesMethods.execute.path, request, on: id)
+            let digested = request.withoutRedactedWords
+            let scope = try context.scope(actor, CasesMethods.execute.path, digested, on: id)
             var command = context.command(
                 actor,
                 target: id,
@@ -101,6 +102,9 @@ struct CasesService: Sendable {
                 expectedVersion: request.expectedVersion,
                 keepsOpen: request.keepOpen
             )
+            if case .redact(let redact)? = request.action, !redact.words.isEmpty {
+                return RedactionService(cases: self).redact(redact.words, command, scope, reply)
+            }
             command.copies = try copies(to: request.copyTo, bcc: request.bcc)
             command.copies.removed = request.without
             if actor.role.isStaff {

@@ -39,6 +39,18 @@ extension ServiceContext {
         return targets
     }
 
+    /// Returns the other cases of the conversation that `record` is part of, except deleted ones.
+    func cases(mergedWith record: CaseRecord) async throws -> [CaseRecord] {
+        var (all, index) = ([try await mergeTargets(of: record).last ?? record], 0)
+        while index < all.count {
+            let known = all.map(\.id)
+            let sources = try await mergeSources(of: all[index], through: [])
+            all += sources.filter { !known.contains($0.id) }
+            index += 1
+        }
+        return all.filter { $0.id != record.id }
+    }
+
     /// Undoes the merges into a case that `removal` is about to delete or erase, so that no open
     /// question goes with it. Does nothing if the matter has ended, or the shard will not run `removal`.
     ///
@@ -181,7 +193,7 @@ extension ServiceContext {
         }
     }
 
-    private func caseRecord(_ id: CaseID) async throws -> CaseRecord? {
+    func caseRecord(_ id: CaseID) async throws -> CaseRecord? {
         guard let shard = shard(of: id) else { return nil }
         return try await query(ReadRecord(id), of: shard)
     }

@@ -43,12 +43,13 @@ extension IntakeJob {
 
     /// Returns the lines of the incoming text that none of `cases` contains yet.
     func added(to cases: [CaseRecord]) async throws -> (String, hasRedacted: Bool) {
-        var known: [String: Int] = [:]
+        var (known, stored): ([String: Int], [String]) = ([:], [])
         for record in cases {
             guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
             let query = ReadContactLines(id: record.id, key: contact.externalKey)
-            for line in try await context.query(query, of: shard) { known[line, default: 0] += 1 }
+            stored += try await context.query(query, of: shard)
         }
+        for line in stored { known[line, default: 0] += 1 }
         // A transcript can repeat a line. If the line is stored once and now appears twice, the
         // second occurrence is new.
         let lines = contact.text.split(separator: "\n").map(String.init).filter { line in
@@ -56,9 +57,23 @@ extension IntakeJob {
             known[line] = count - 1
             return false
         }
+        // Redacted words leave a line of the same size, with an X for each of their bytes.
+        var masked: [Int: ArraySlice<String>] = [:]
+        for line in stored where known[line, default: 0] > 0 && line.utf8.contains(88) {
+            known[line, default: 0] -= 1
+            masked[line.utf8.count, default: []].append(line)
+        }
+        let unknown = lines.filter { line in
+            guard let old = masked[line.utf8.count]?.first,
+                zip(old.utf8, line.utf8).allSatisfy({ $0.0 == $0.1 || $0.0 == 88 })
+            else { return true }
+            masked[line.utf8.count]?.removeFirst()
+            return false
+        }
         // A transcript only grows, so its first unknown lines are the redacted ones.
         let redacted = known[""] ?? 0
-        return (lines.dropFirst(redacted).joined(separator: "\n"), redacted > 0)
+        let text = unknown.dropFirst(redacted).joined(separator: "\n")
+        return (text, redacted > 0 || unknown.count < lines.count)
     }
 
     /// Completes the setup of a new case. `record` must run last: it marks the incoming message as

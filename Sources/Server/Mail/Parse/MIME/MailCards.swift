@@ -15,6 +15,10 @@ struct MailCards {
         "authentication-results",
     ]
 
+    /// Overwrites one decoded text, and returns whether it changed a byte.
+    typealias Mask = (_ text: inout [UInt8], _ isHTML: Bool) -> Bool
+
+    private let mask: Mask
     private var mail: [UInt8]
     private var digests: [Range<Int>] = []
     private var isChanged = false
@@ -22,12 +26,16 @@ struct MailCards {
 
     /// Returns the masked mail. If that was too much work, `isComplete` is false, and any part of
     /// the mail may still hold a card number.
-    static func masked(_ mail: [UInt8]) -> (mail: [UInt8], isComplete: Bool) {
-        let cards = MailCards(masking: mail, depth: 0)
+    static func masked(
+        _ mail: [UInt8],
+        with mask: @escaping Mask = { CardNumbers.mask(&$0, isHTML: $1) }
+    ) -> (mail: [UInt8], isComplete: Bool) {
+        let cards = MailCards(masking: mail, depth: 0, with: mask)
         return (cards.mail, !cards.isTooDeep && !WorkBudget.isSpent)
     }
 
-    private init(masking given: [UInt8], depth: Int) {
+    private init(masking given: [UInt8], depth: Int, with mask: @escaping Mask) {
+        self.mask = mask
         mail = given
         maskMail(in: mail.indices, depth: depth)
         guard isChanged else { return }
@@ -77,7 +85,7 @@ struct MailCards {
             return maskMail(in: range, depth: depth)
         }
         guard WorkBudget.pay(.scannedByte, times: range.count / 2) else { return }
-        let inner = MailCards(masking: encoding.decode(mail[range]), depth: depth)
+        let inner = MailCards(masking: encoding.decode(mail[range]), depth: depth, with: mask)
         if inner.isChanged { encoding.write(inner.mail, over: range, in: &mail) }
         (isChanged, isTooDeep) = (isChanged || inner.isChanged, isTooDeep || inner.isTooDeep)
     }
@@ -112,7 +120,7 @@ struct MailCards {
             let price: WorkBudget.Price = encoding == given ? .scannedByte : .copiedByte
             guard WorkBudget.pay(price, times: range.count) else { return }
             var text = encoding.decode(mail[range])
-            guard CardNumbers.mask(&text, isHTML: isHTML) else { continue }
+            guard mask(&text, isHTML) else { continue }
             encoding.write(text, over: range, in: &mail)
             isChanged = true
         }
@@ -140,9 +148,7 @@ struct MailCards {
             let name = String(decoding: written, as: UTF8.self)
             if Self.digestFields.contains(where: name.hasSuffix) {
                 digests.append(value)
-            } else if value.count >= CardNumbers.digitsMin,
-                !Self.identifierFields.contains(where: name.hasSuffix)
-            {
+            } else if !Self.identifierFields.contains(where: name.hasSuffix) {
                 maskValue(in: value)
             }
             start = end
@@ -155,15 +161,17 @@ struct MailCards {
 
     private mutating func maskValue(in range: Range<Int>) {
         var value = Array(mail[range])
-        guard EncodedWords.rewrite(&value, Self.maskBesideIdentifiers) else { return }
+        guard EncodedWords.rewrite(&value, maskBesideIdentifiers) else { return }
         mail.replaceSubrange(range, with: value)
         isChanged = true
     }
 
-    private static func maskBesideIdentifiers(_ text: inout [UInt8]) -> Bool {
+    private func maskBesideIdentifiers(_ text: inout [UInt8]) -> Bool {
         let before = text
-        guard CardNumbers.mask(&text) else { return false }
-        for range in identifiers(in: before) { text.replaceSubrange(range, with: before[range]) }
+        guard mask(&text, false) else { return false }
+        for range in Self.identifiers(in: before) {
+            text.replaceSubrange(range, with: before[range])
+        }
         return text != before
     }
 
@@ -199,4 +207,23 @@ struct MailCards {
 
     private static let boundary = Array("boundary".utf8)
     private static let separators = Array("<>(),;".utf8)
+}
+
+extension MailParser {
+    /// Whether `matches` is true of a header field or a text part of a raw mail, read through its
+    /// transfer encoding. Also true if the mail is too complex to tell. Attachments are not read.
+    package static func hasText(
+        in mail: [UInt8],
+        where matches: @escaping (_ text: [UInt8], _ isHTML: Bool) -> Bool
+    ) -> Bool {
+        var isFound = false
+        let units = IntakeLimits.workMax + IntakeLimits.workPerByte * mail.count
+        let read = WorkBudget.limiting(to: units) {
+            MailCards.masked(mail) { text, isHTML in
+                isFound = isFound || matches(text, isHTML)
+                return false
+            }
+        }
+        return isFound || !read.isComplete
+    }
 }

@@ -87,6 +87,18 @@ import Testing
         #expect(try fixture.page("sofa") == TextPage(records: [fixture.shard.record(ids[1])]))
     }
 
+    @Test func quotedTextIsFoundAndItsRepeatedLinesAreLeftOut() throws {
+        let ids = try fixture.create(["sofa"])
+        try fixture.shard.succeed(People.anna, .note("A green lamp"), on: ids[0])
+        let mail = Interaction(channel: .email, fullText: "News?\n> A green lamp\n> > \(secret)")
+        let reply = CaseMessage(text: "News?", interaction: mail)
+        try fixture.shard.succeed(People.kim, .comment(reply), on: ids[0])
+        try fixture.catchUp()
+        #expect(try fixture.find(secret) == ids)
+        let record = try fixture.shard.record(ids[0])
+        #expect(try fixture.shard.read { try $0.texts(of: record) }.last?.text == secret)
+    }
+
     @Test func redactedWordsLeaveTheFileAndTheOthersStay() throws {
         let ids = try fixture.create(["sofa"])
         try fixture.shard.succeed(People.anna, .note(secret), on: ids[0])

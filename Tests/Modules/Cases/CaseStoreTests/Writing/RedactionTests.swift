@@ -6,7 +6,7 @@ import Testing
 
 @testable import CaseStore
 
-/// Goal: a redaction removes one message or file from every row, and the chain still verifies.
+/// Goal: a redaction removes a message, a file or words from every row, and the chain still verifies.
 @Suite(.short) struct RedactionTests {
     private let fixture: ShardFixture
     private let id: CaseID
@@ -102,6 +102,71 @@ import Testing
         #expect(try redact(unsent.entry) == nil)
         #expect(try fixture.read { try $0.deliveries(of: id) }.isEmpty)
         #expect(try fixture.record(id).dueAt != nil && !everything().contains("Oops"))
+    }
+
+    private func places(of words: String...) throws -> CaseAction {
+        let finder = try #require(WordFinder(words))
+        let entries = try fixture.read { try $0.entries(of: id, limit: 100, includeStaff: true) }
+        let found = entries.map {
+            EntryPlaces(
+                entry: $0.number,
+                writtenAt: $0.at,
+                texts: finder.places(in: $0.event).texts
+            )
+        }
+        let places = WordPlaces(entries: found.filter { !$0.texts.isEmpty })
+        return .redact(entry: 0, attachment: 0, words: places)
+    }
+
+    @Test func wordsLeaveEveryTextAndTheRestStays() throws {
+        let fields = [NamedValue("login", "kim/hunter2")]
+        let actions: [CaseAction] = [
+            .assignToMe, .note("Try HUNTER2"), .update(.init(title: "Was hunter2", fields: fields)),
+            .park(reason: "hunter2 expired", until: nil), .resume,
+            .comment(CaseMessage(text: "Drop   hunter2, please")),
+            .waitForExternal(party: "hunter2 Ltd", reason: "Reset hunter2"),
+        ]
+        for action in actions { try fixture.succeed(People.anna, action, on: id) }
+        let redaction = try places(of: "hunter2")
+        try fixture.succeed(People.boss, redaction, on: id)
+        #expect(try !everything().lowercased().contains("hunter2"))
+        let record = try fixture.record(id)
+        #expect(record.title == "Was XXXXXXX" && record.fields.map(\.value) == ["kim/XXXXXXX"])
+        #expect(record.lastMessage?.text == "Drop XXXXXXX, please")
+        #expect(try everything().contains("<b>XXXXXXX</b>") && storedFiles() == [true, true])
+        #expect(try fixture.read { try $0.raw(of: id, entry: 1, includeStaff: true) } == nil)
+        #expect(try fixture.verifiedVersions(of: id) == Int(record.version))
+        #expect(fixture.store.state.erasedIndex == fixture.store.state.appliedIndex)
+        let again = try fixture.act(People.boss, redaction, on: id)
+        #expect(again == .refused(.alreadyDone(action: .redact)))
+
+        let listed = try fixture.read { try $0.redactions(since: .zero) }
+        #expect(
+            listed.map { CaseAction.redact(entry: 0, attachment: 0, words: $0.words) } == [
+                redaction
+            ]
+        )
+    }
+
+    @Test func aCutPreviewLosesTheBeginningOfTheWords() throws {
+        let start = String(repeating: "a", count: LastMessageRecord.textBytesMax - 5) + " "
+        try fixture.succeed(People.kim, .comment(CaseMessage(text: start + "hunter2")), on: id)
+        try fixture.succeed(People.boss, places(of: "hunter2"), on: id)
+        #expect(try fixture.record(id).lastMessage?.text == start + "XXXX")
+    }
+
+    @Test func noRequestsDigestIsLeftToGuessTheWordsFrom() throws {
+        func cleared() throws -> Int? {
+            let select = "SELECT count(*) FROM keys WHERE request_hash = x''"
+            return try fixture.read { try $0.sql.first(select) { Int($0.integer(0)) } }
+        }
+        for text in ["Before", "It is okapi", "After"] {
+            fixture.log.now = fixture.log.now + .seconds(1)
+            try fixture.succeed(People.anna, .note(text), on: id)
+        }
+        #expect(try cleared() == 0)
+        try fixture.succeed(People.boss, places(of: "okapi"), on: id)
+        #expect(try cleared() == 1)
     }
 
     @Test func aRewrittenRowFitsOnlyTheDigestOfItsRedaction() throws {
