@@ -158,6 +158,8 @@ extension ShardWriter {
             let author = entry.by.rawValue
             message.from = ContactURI.address(in: author) ?? author
         }
+        // A damaged original is left out, or it would get a new digest that vouches for it. The
+        // nightly comparison then finds that this replica differs.
         message.interaction?.raw =
             try reader.raw(of: record.id, entry: number, includeStaff: true) ?? []
         let queue = memory.state.service[record.queue]?.team.map {

@@ -145,6 +145,7 @@ extension FindWords: ShardQuery {
     /// One query ends after this many entries or bytes, so that it holds a reader thread briefly.
     private static let entriesMax = 50
     private static let bytesMax = 256 << 10
+    static let readsFile = true
 
     func read(_ shard: ShardReader) throws -> Answer {
         var (answer, bytes) = (Answer(), 0)
@@ -162,7 +163,8 @@ extension FindWords: ShardQuery {
             if found.texts.isEmpty {
                 // A raw message has more than its entry, such as the subject of a reply.
                 guard entry.hasRaw,
-                    let raw = try shard.raw(of: id, entry: entry.number, includeStaff: true)
+                    let raw = try shard.original(of: id, entry: entry.number, includeStaff: true)
+                        .checked()
                 else { continue }
                 bytes += raw.count
                 guard finder.isIn(raw: raw, of: entry.event.interaction?.channel) else { continue }
