@@ -41,6 +41,22 @@ import Testing
         }
     }
 
+    /// A restore repeats redactions by the same command, whatever the status at the restored time.
+    @Test func aCaseInTheTrashIsRedactedAndStaysThere() async throws {
+        try await withOffice { office, node in
+            let id = try await office.open("Login with zebrafinch")
+            try await node.ctl("case delete \(id)", as: office.sam)
+            try await node.ctl("case redact \(id) --words zebrafinch", as: office.sam)
+            try await node.ctl("case redact \(id) --entry 1", as: office.sam)
+            try await node.ctl("case restore \(id)", as: office.sam)
+            try await node.ctl("case verify \(id)", as: office.sam)
+            let sam = try await node.signIn("sam")
+            try await sam.visit("/desk/all/\(id)")
+            sam.see("This message was removed.", in: "#log")
+            check(sam.html, lacks: "zebrafinch")
+        }
+    }
+
     @Test func aSupervisorSeesThePlacesOfWordsAndThenRedactsThem() async throws {
         try await withOffice { office, node in
             let id = try await office.open("Login with zebrafinch")

@@ -95,6 +95,7 @@ extension CaseMachine {
         Row([.deleted], .restore, by: .supervisor, to: .asBefore, guards: [.notErased]),
         Row([.deleted], .restore, by: .mover, to: .asBefore, guards: [.undoesSpam]),
         Row(beforeClosed + ended, .redact, by: .supervisor, to: .same),
+        Row([.deleted], .redact, by: .supervisor, to: .same, guards: [.notErased]),
         Row(beforeClosed + ended, .erase, by: .supervisor, to: .status(.deleted)),
         Row([.deleted], .erase, by: .supervisor, to: .same, guards: [.notErased]),
         Row([.deleted], .erase, by: .system, to: .same, guards: [.notErased, .trashTimeOver]),

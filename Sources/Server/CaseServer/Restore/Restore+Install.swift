@@ -234,9 +234,9 @@ extension Restore {
         for result in try store.apply(entries) {
             guard case .answered(.refused(let refusal), _) = result.outcome else { continue }
             switch refusal {
-            // The restored case is in the Trash, as the guide says. A whole message may also have gone
-            // before its attachment, and the restored case may lack the redacted words.
-            case .wrongStatus(.redact, _), .wrongStatus(.note, _), .alreadyDone(.redact): break
+            // A case in the Trash takes no note. A whole message may also have gone before its
+            // attachment, and the restored case may lack the redacted words.
+            case .wrongStatus(.note, _), .alreadyDone(.redact): break
             default: throw refusal
             }
         }

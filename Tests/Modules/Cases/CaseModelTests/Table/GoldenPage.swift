@@ -359,6 +359,7 @@ enum GoldenPage {
         deleted
           restore             S>open B>open
           erase               S= B= SYS=
+          redact              S= B=
           follow-queue        SYS=
           delivered           SYS=
           delivery-failed     SYS= IN= C=
