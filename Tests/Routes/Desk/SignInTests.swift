@@ -139,6 +139,33 @@ import Testing
         }
     }
 
+    @Test func aForwardedLinkNeitherSignsTheCustomerOutNorSpendsHerBudget() async throws {
+        try await withNode(largeLog: true) { node in
+            let (outbox, sam) = try await (furnish(node), node.add("sam", .supervisor))
+            let id = try await node.ctl("case list --all", as: sam)[0]["id"].text
+            try await node.ctl("case comment \(id) --text 'Change the bulb.'", as: sam)
+            let email = try await outbox.email { $0.text.contains("Change the bulb.") }
+            let holder = node.client(try email.text.match(#"/case#(\S+)"#))
+            let ann = try await ask(node, "/my", for: "ann@kund.example")
+            let own = try await outbox.email { $0.text.contains("/my/signin#") }
+            try await ann.open(link: own.text.match(Self.link))
+
+            for _ in 0..<20 {
+                let session = try await node.call("Directory/SignIn", [:], as: holder)["secret"]
+                try await node.call("Directory/SignOut", [:], as: node.client(session.text))
+            }
+            check(try await home(of: ann), is: "/my")
+            let long = String(repeating: "x", count: 250_000)
+            let caseID = try require(CaseID(id))
+            let refusal = await #expect(throws: CaseClientError.self) {
+                for _ in 0..<3 { try await holder.cases.execute(.comment(long), on: caseID) }
+            }
+            check(refusal?.field, is: "requester-budget")
+            try await node.client(require(ann.cookies["session"])).cases
+                .execute(.comment(long), on: caseID)
+        }
+    }
+
     @Test func aNewTokenKeyEndsCustomersLinksAndSessionsAndOffersANewLink() async throws {
         try await withNode { node in
             let (outbox, sam) = try await (furnish(node), node.add("sam", .supervisor))

@@ -121,9 +121,11 @@ extension Actor {
 
     var payer: Budget.Payer {
         guard isUnregistered else { return Budget.Payer(name: id.rawValue, network: nil) }
-        return isVisitor
-            ? .stranger(at: origin)
-            : Budget.Payer(name: ContactURI.quotaName(id.rawValue), network: origin)
+        guard !isVisitor else { return .stranger(at: origin) }
+        // An email may have been forwarded, so its link can't spend what the customer has when
+        // signed in.
+        let name = ContactURI.quotaName(id.rawValue)
+        return Budget.Payer(name: onlyCase == nil ? name : "links of \(name)", network: origin)
     }
 }
 

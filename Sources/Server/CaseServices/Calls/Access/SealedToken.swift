@@ -124,7 +124,12 @@ extension SealedToken {
         if kind == .visitor { return state.widget(widget)?.generation == widgetGeneration }
         guard let session else { return kind == .caseLink }
         return cluster == state.cluster?.id && !state.hasEnded(session, of: holder)
+            && !state.hasEnded(session, of: signOutGroup)
     }
+
+    /// The name under which a sign-out is remembered. Many sign-outs end all older sessions of
+    /// that name, so the holder of a forwarded link must not reach those of the customer's address.
+    var signOutGroup: PrincipalID { caseID.map { PrincipalID("case:\($0)") } ?? holder }
 
     /// The caller, who is always a customer.
     ///

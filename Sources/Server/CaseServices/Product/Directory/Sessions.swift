@@ -94,7 +94,7 @@ extension DirectoryService {
                 guard let session = sealed.session else {
                     return reply.complete(.with { $0.directoryVersion = state.directoryVersion })
                 }
-                let customer = EndedSessions.customer(sealed.holder)
+                let customer = EndedSessions.customer(sealed.signOutGroup)
                 let command = SystemCommand.endCustomerSessions(customer, only: session)
                 return context.proposeSystem(command, by: nil, scope: nil) {
                     reply.answer($0, DirectoryReceipt.init)
