@@ -112,9 +112,10 @@ def test_links_and_their_limits_hold_on_every_node(cluster, relay):
     assert all(copy.request("/my", node)[0] == 200 for node in NODES)
     visitor.request("/signout", now="yes")
     until("the copied cookie works on no node", lambda: all(copy.request("/my", node)[0] == 303 for node in NODES))
-    for spelling in ("help+x@example.com", "help@\uff45xample.com", "bo+1@example.com", "bo@\uff45xample.com", "bo@ex\u00adample.com", "bo+2@example.com"):
+    for spelling in ("help+x@example.com", "help@\uff45xample.com", "bo+1@example.com", "bo@\uff45xample.com", "bo@ex\u00adample.com",
+                     "bo+2@example.com", "bo+3@example.com"):
         visitor.request("/my/signin", email=spelling)
-    until("three links for all spellings", lambda: sum(name.startswith("bo") for name, _ in relay.mails) >= 3)
+    until("three links for all spellings, and one for the network", lambda: sum(name.startswith("bo") for name, _ in relay.mails) >= 4)
     for number in range(40):
         visitor.request("/my/signin", NODES[number % 3], email=f"stranger@{number}.example")
     until("the limit for strangers", lambda: any("hourly limit" in cluster.log(node) for node in NODES))
@@ -123,7 +124,7 @@ def test_links_and_their_limits_hold_on_every_node(cluster, relay):
         cluster.stop(node)
     names = [name.partition("+")[0] for name, _ in relay.mails]
     assert set(names) == {"eva", "ann", "bo", "stranger"}
-    assert [names.count(name) for name in ("eva", "ann", "bo")] == [3, 3, 3] and names.count("stranger") <= 21
+    assert [names.count(name) for name in ("eva", "ann", "bo")] == [3, 3, 4] and names.count("stranger") <= 21
 
 
 def test_links_and_sessions_keep_their_lifetimes_over_a_restart(cluster):

@@ -166,6 +166,24 @@ import Testing
         }
     }
 
+    @Test func forgedCasesOfPlusAddressesNeitherFloodAMailboxNorLockItsOwnerOut() async throws {
+        try await withNode { node in
+            let outbox = try await furnish(node)
+            func sent() throws -> [SentEmail] {
+                try outbox.emails().filter { $0.text.contains("/my/signin#") }
+            }
+            for tag in 0..<8 {
+                let address = "vic+\(tag)@kund.example"
+                try await node.receive(email: "From: \(address)\nSubject: \(tag)\n\nHello.")
+                try await request(node, address, forCustomer: true)
+                if tag < 4 { try await until("the link") { try sent().count == tag + 1 } }
+            }
+            try await request(node, "vic+shop@kund.example", forCustomer: true, from: "192.0.2.7")
+            _ = try await link(to: "vic+shop@kund.example", outbox)
+            check(try sent().count, is: 5)
+        }
+    }
+
     @Test func aNewTokenKeyEndsCustomersLinksAndSessionsAndOffersANewLink() async throws {
         try await withNode { node in
             let (outbox, sam) = try await (furnish(node), node.add("sam", .supervisor))

@@ -110,18 +110,26 @@ final class RequestedLinks: Sendable {
         let actor = link.signedIn(at: now, state).actor(in: state)
         let query = try context.query(ListRequest(), actor)
         let hasCases = try await context.queryAll(CountCases([query])).joined().contains { $0 > 0 }
-        var name = "customer \(contact)"
+        // The shared limits come first: an address must be charged only for links that it gets.
         if !hasCases, state.principal(actor.id) == nil {
-            // The shared limit comes first: an address must be charged only for links that it gets.
             guard try await admitsNewcomer(from: network) else { return nil }
-            // Plus addresses and Unicode spellings of a domain reach one inbox, but their links
-            // open other accounts. They share a limit, which is not that of the plain address.
-            let ascii = ContactURI.address(in: contact).map { OutgoingMail.ascii($0) } ?? contact
-            let inbox = ContactURI.quotaName(ContactURI.mail(ascii) ?? contact)
-            if inbox != contact { name = "spellings of \(inbox)" }
         }
-        guard try await admits(name, perHour: Self.perAddressPerHour) else { return nil }
+        guard try await admitsSpelling(contact, from: network),
+            try await admits("customer \(contact)", perHour: Self.perAddressPerHour)
+        else { return nil }
         return "/my/signin#\(link.text(context.tokenSeal))"
+    }
+
+    /// Plus addresses and Unicode spellings of a domain reach one inbox, but their links open other
+    /// accounts. They share a limit, above which each network still gets one link.
+    private func admitsSpelling(_ contact: String, from network: String) async throws -> Bool {
+        let ascii = ContactURI.address(in: contact).map { OutgoingMail.ascii($0) } ?? contact
+        let inbox = ContactURI.quotaName(ContactURI.mail(ascii) ?? contact)
+        if inbox == contact { return true }
+        if try await admits("spellings of \(inbox)", perHour: Self.perAddressPerHour) {
+            return true
+        }
+        return try await admits("spellings from \(network)", perHour: 1)
     }
 
     private func admitsNewcomer(from network: String) async throws -> Bool {
