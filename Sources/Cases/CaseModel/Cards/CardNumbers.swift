@@ -5,6 +5,8 @@ import Primitives
 /// A hidden digit becomes `X`, and every other byte stays, so that the format around a number
 /// remains valid. The cost is linear. Nodes mask before they propose, so no replica runs this.
 package enum CardNumbers {
+    /// The longest start tag of a link that is read, with its styles.
+    private static let linkBytesMax = 512
     /// The fewest digits that a card number has.
     package static let digitsMin = 13
 
@@ -50,7 +52,27 @@ package enum CardNumbers {
         let hidden = positions(in: base, bytes.count, readsTags: isHTML)
         // The last byte turns a full-width digit into a full-width X.
         for position in hidden { base[position] = base[position] < 0x80 ? 0x58 : 0xB8 }
+        if isHTML { maskPhoneLinks(in: bytes, before: hidden) }
         return !hidden.isEmpty
+    }
+
+    /// Phones turn a number into `<a href="tel:4111111111111111">`, which repeats a card's digits.
+    private static func maskPhoneLinks(
+        in bytes: UnsafeMutableBufferPointer<UInt8>,
+        before hidden: [Int]
+    ) {
+        for position in hidden where position > 0 && bytes[position - 1] == 62 {
+            let limit = max(0, position - linkBytesMax)
+            guard let tag = bytes[limit..<position].lastIndex(of: 60),
+                let scheme = bytes[tag..<position].firstRange(of: "tel:".utf8)
+            else { continue }
+            var (digits, index) = ([Int](), scheme.upperBound)
+            while index < position, bytes[index] != 34 {
+                if bytes[index] &- 48 < 10 { digits.append(index) }
+                index += bytes[index] == 37 ? 3 : 1
+            }
+            for digit in digits.dropLast(4) { bytes[digit] = 0x58 }
+        }
     }
 
     /// Most texts end here. 0xEF begins a full-width digit.
@@ -98,6 +120,7 @@ private struct VisibleText {
     private static let inlineTags: ShortWords = [
         "a", "b", "em", "font", "i", "span", "strong", "u", "wbr",
     ]
+    private static let cells: ShortWords = ["td", "th"]
     private static let spaces: ShortWords = ["nbsp", "ensp", "emsp", "thinsp"]
     private static let dashes: ShortWords = ["ndash", "mdash", "minus", "hyphen"]
     private static let joiners: ShortWords = ["shy", "zwj", "zwnj"]
@@ -166,7 +189,7 @@ private struct VisibleText {
         return isInvisible ? invisible : other
     }
 
-    /// Skips a tag. A tag that is not inline ends a line.
+    /// Skips a tag. A cell begins a word, and any other tag that is not inline a line.
     private mutating func tag() -> UInt8 {
         if position < count, bytes[position] == 47 { position += 1 }
         let start = position
@@ -175,6 +198,7 @@ private struct VisibleText {
         let name = word(start..<min(position, start + Self.referenceBytesMax))
         while position < count, bytes[position] != 62 { position &+= 1 }
         position = min(count, position + 1)
+        if Self.cells.contains(name) { return 32 }
         return Self.inlineTags.contains(name) ? Self.invisible : 10
     }
 

@@ -23,8 +23,12 @@ struct CardScan {
     ]
     /// The words that name a number as something else. Of a longer word, eight letters count.
     private static let otherLabels: ShortWords = [
-        "ocr", "kid", "viite", "ref", "reference", "referens", "referenz", "order", "invoice",
-        "faktura", "rechnung", "bestell", "tracking", "kolli", "imei", "serial",
+        "ocr", "kid", "viite", "ref", "reference", "referens", "referenz", "tracking", "kolli",
+        "imei", "serial",
+    ]
+    /// These are labels too, but also that which a card pays for.
+    private static let purchases: ShortWords = [
+        "order", "invoice", "faktura", "rechnung", "bestell",
     ]
     /// Either kind of word may go on with one of these, as in "kortet" and "Kartennummer".
     private static let wordEndings: ShortWords = [
@@ -120,7 +124,8 @@ struct CardScan {
                 let mayBeLast = isLast || more.count < 4 || isBareExpiry(more)
                 let isAlone = isLast && (before == 0 || before > 4)
                 if mayBeLast, isGrouped && isAlone || hasHint(around: start..<end) {
-                    return hasOtherLabel(before: start) ? nil : end
+                    let isSure = isGrouped && hasHint(around: start..<end)
+                    return hasOtherLabel(before: start, mayBePurchase: isSure) ? nil : end
                 }
             }
             index = endOfSeparator(at: end)
@@ -198,8 +203,9 @@ struct CardScan {
     }
 
     /// Whether the number has a label such as "OCR number:", which outweighs all signs of a card.
-    private func hasOtherLabel(before start: Int) -> Bool {
-        var index = start
+    /// With `mayBePurchase`, a bare "order" or "invoice" does not count.
+    private func hasOtherLabel(before start: Int, mayBePurchase: Bool) -> Bool {
+        var (index, isBare) = (start, self[start - 1] != 35)
         while index > max(0, start - Self.labelDistanceMax), !isDigit(index - 1) {
             guard isLetter(index - 1) else {
                 // A comma, a line without a colon or a sentence ends a label. "No." does not.
@@ -212,8 +218,12 @@ struct CardScan {
             let end = index
             while index > end - Self.labelDistanceMax, isLetter(index - 1) { index &-= 1 }
             guard Self.fillers.contains(word(at: index).packed) else {
+                let isPurchase =
+                    mayBePurchase && isBare && Self.purchases.contains(word(at: index).packed)
                 return isWord(index..<end, of: Self.otherLabels)
+                    || !isPurchase && isWord(index..<end, of: Self.purchases)
             }
+            isBare = false
         }
         return false
     }

@@ -22,6 +22,11 @@ import Testing
         ("Order 1234\n4111 1111 1111 1111", "Order 1234\nXXXX XXXX XXXX 1111"),
         ("Pay my invoice. 4111 1111 1111 1111", "Pay my invoice. XXXX XXXX XXXX 1111"),
         ("Order 123456 4111 1111 1111 1111", "Order 123456 XXXX XXXX XXXX 1111"),
+        (
+            "My Visa for this order: 4111 1111 1111 1111",
+            "My Visa for this order: XXXX XXXX XXXX 1111"
+        ),
+        ("Invoice 4111 1111 1111 1111 12/29 123", "Invoice XXXX XXXX XXXX 1111 12/29 XXX"),
         ("Card 2 4111 1111 1111 1111", "Card 2 XXXX XXXX XXXX 1111"),
         ("For my order, 4111 1111 1111 1111", "For my order, XXXX XXXX XXXX 1111"),
         (
@@ -51,7 +56,8 @@ import Testing
         "sizes 41 11 11 11 11 11 11 11", "CVV 123", "card 4111 1111\n1111 1111",
         "https://example.com/card/4111-1111-1111-1111", "example.com?card=4111111111111111",
         "Paid by card, OCR-nummer: 4111 1111 1111 1111", "Lovisa visar 4111111111111111",
-        "4111111111111111 on 12/29/2026", "123 4111 1111 1111 1111",
+        "4111111111111111 on 12/29/2026", "123 4111 1111 1111 1111", "Order 4111 1111 1111 1111",
+        "Card for invoice no. 4111 1111 1111 1111", "Card for order 4111111111111111",
     ])
     func otherNumbersStay(text: String) {
         #expect(CardNumbers.masked(text) == text)
@@ -61,6 +67,20 @@ import Testing
         let other = "<p class=\"card\">4111111111111111</p>4111 1111<br>1111 1111<br>"
         let html = other + "41<b>11</b>&nbsp;1111&#32;1111\n1111"
         let masked = other + "XX<b>XX</b>&nbsp;XXXX&#32;XXXX\n1111"
+        #expect(CardNumbers.masked(html, isHTML: true) == masked)
+    }
+
+    @Test(arguments: [
+        (
+            #"<a href="tel:4111%201111%201111%201111" dir="ltr">4111 1111 1111 1111</a>"#,
+            #"<a href="tel:XXXX%20XXXX%20XXXX%201111" dir="ltr">XXXX XXXX XXXX 1111</a>"#
+        ),
+        (
+            "<tr><td>4111</td><td>1111</td><td>1111</td><td>1111</td></tr>",
+            "<tr><td>XXXX</td><td>XXXX</td><td>XXXX</td><td>1111</td></tr>"
+        ),
+    ])
+    func htmlKeepsNoCardThatItsTextLoses(html: String, masked: String) {
         #expect(CardNumbers.masked(html, isHTML: true) == masked)
     }
 
