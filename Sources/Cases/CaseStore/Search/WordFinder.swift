@@ -162,6 +162,7 @@ private struct Reading {
     private let bytes: [UInt8]
     private let format: WordFinder.Format
     private var attributes: [Range<Int>] = []
+    private var decodesPercent = false
     private var isGap = false
     private var isLineStart = true
 
@@ -173,6 +174,13 @@ private struct Reading {
         for value in values {
             append(Self.border, at: 0..<0)
             read(value, readsTags: false)
+        }
+        // A link is read once more, decoded, because the same characters may also stand for themselves.
+        decodesPercent = true
+        for word in bytes.split(whereSeparator: { $0 <= 32 || $0 == 34 || $0 == 60 || $0 == 62 })
+        where word.contains(37) && word.contains(47) {
+            append(Self.border, at: 0..<0)
+            read(word.indices, readsTags: false)
         }
     }
 
@@ -253,6 +261,7 @@ private struct Reading {
     /// Decodes the character reference of HTML, or the escape of JSON, at the start of `range`.
     private func escape(in range: Range<Int>) -> (value: UInt32, end: Int)? {
         let start = range.lowerBound
+        if decodesPercent, let decoded = percentEscape(in: range) { return decoded }
         if format == .json, bytes[start] == 92, range.count > 1 {
             let letter = bytes[start + 1]
             guard letter == 117 else {
@@ -271,6 +280,21 @@ private struct Reading {
         }
         let value = name.hasPrefix("#") ? UInt32(name.dropFirst()) : Self.references[name]
         return value.map { ($0, end + 1) }
+    }
+
+    /// Decodes the `%40` or `%C3%A5` at the start of `range`.
+    private func percentEscape(in range: Range<Int>) -> (value: UInt32, end: Int)? {
+        var (units, end) = ([UInt8](), range.lowerBound)
+        while units.count < 4, end + 2 < range.upperBound, bytes[end] == 37,
+            let high = Hex.nibble(bytes[end + 1]), let low = Hex.nibble(bytes[end + 2])
+        {
+            units.append(high << 4 | low)
+            end += 3
+            if let scalar = String(validating: units, as: UTF8.self)?.unicodeScalars.first {
+                return (scalar.value, end)
+            }
+        }
+        return nil
     }
 
     /// Returns the end of the tag, and notes its attributes. A tag that is not inline ends a line.

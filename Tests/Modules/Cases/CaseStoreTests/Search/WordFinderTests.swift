@@ -23,6 +23,8 @@ import Testing
         ("aba", "ababa b", "XXXXX b"),
         ("blå häst", "BLÅ\r\n> > ha\u{308}st!", "XXXX\r\n> > XXXXXX!"),
         ("a&b", "a&b a&amp;b", "XXX a&amp;b"), ("one two", "onetwo", "onetwo"),
+        ("p@ß!", "x.se/?p=p%40%C3%9F%21&q", "x.se/?p=XXXXXXXXXXXXX&q"),
+        ("41pw", "/%41pw", "/%XXXX"),
     ])
     func wordsAreFoundAsAReaderSeesThem(words: String, text: String, result: String) throws {
         #expect(try masked(words, in: .drafted(text: text)) == [result])
@@ -52,7 +54,7 @@ import Testing
         #expect(WordFinder([" a "]) == nil && WordFinder([]) == nil)
     }
 
-    @Test(arguments: ["a", "aaab ", "<", "<a alt=\"a\">", "\"", "&", "&#97;", "\n>"])
+    @Test(arguments: ["a", "aaab ", "<", "<a alt=\"a\">", "\"", "&", "&#97;", "\n>", "/%C3"])
     func theCostGrowsWithTheSize(unit: String) throws {
         let finder = try #require(WordFinder(["aaa", repeated("a", 200) + "b"]))
         let grewLinearly = isLinear(bytes: 1_000) { size -> CaseEvent in
