@@ -178,10 +178,15 @@ def test_a_suspended_chat_promises_no_reply_and_goes_on_once_it_is_restored(node
     ann.say("My lamp flickers")
     ann.see("Yours is saved and waits for review")
     ann.see("We reply as soon as we can", "header")
+    expect(ann.frame.locator("#sending")).to_be_hidden()
+    ann.frame.locator("#address").fill("ann@kund.example")
+    ann.frame.locator("#address").press("Enter")
+    expect(ann.frame.locator("#contact")).to_be_hidden()
     ann.say("It is order 1042")
     ann.see("This one will be sent after that", "#alert")
 
     [case] = sam.do("list", "--status", "deleted", "--tag", "suspended")
+    assert case["requester"]["address"] == "ann@kund.example"
     sam.do("restore", case["id"])
     ann.page.reload()
     ann.has("My lamp flickers", "It is order 1042")

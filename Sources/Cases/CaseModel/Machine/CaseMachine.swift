@@ -237,7 +237,7 @@ package enum CaseMachine {
         let record = context.record
         let actor = context.command.actor
         let action = context.command.action.name
-        guard maySee(actor, record) || context.undoesSpam else {
+        guard maySee(actor, record) || context.undoesSpam || context.updatesSuspendedChat else {
             throw invisibility(of: actor, to: record, action)
         }
         let possible = Relationship.possible(for: actor)

@@ -194,5 +194,6 @@ extension CaseMachine {
         Row([.new, .escalated, .assigned, .open, .resolved], .update, by: .requester, to: .same, guards: [.ownDetailsOnly]),
         Row([.parked, .pending], .update, by: .requester, to: .work, guards: [.ownDetailsOnly]),
         Row(beforeClosed, .update, by: .visitor, to: .same, guards: [.addressAndNameOnly]),
+        Row([.deleted], .update, by: .visitor, to: .same, guards: [.suspended, .addressAndNameOnly]),
     ]
 }

@@ -88,4 +88,10 @@ extension CommandContext {
         else { return false }
         return at < since + CaseLimits.takeBackTime
     }
+
+    /// True if a visitor adds an address to their suspended chat. They won't wait for the review.
+    var updatesSuspendedChat: Bool {
+        command.action.name == .update && record.isSuspended && record.isLiveChat
+            && actor.isVisitor && actor.onlyCase == record.id
+    }
 }

@@ -1,7 +1,7 @@
 // The questions below the conversation: the email address, whether the solution or the AI agent's answer works, and the rating.
 import { box, complain } from "./composer.js";
 import { insist, makeKey } from "./requests.js";
-import { outlivesPage, read } from "./storage.js";
+import { outlivesPage, read, write } from "./storage.js";
 import { find, appendNote, scrollToEnd, texts } from "./thread.js";
 
 const contact = find("#contact"), address = find("#address"), question = find("#question"), rating = find("#rating");
@@ -29,7 +29,9 @@ let shown = {};
 export function showCards(now = shown) {
   if (now.state !== shown.state) answered.clear();
   const { hasChat, state, isSigned, hasReply, isWithAI, hasQuote } = shown = now, may = action => Boolean(state?.actions.includes(action));
-  const lacksAddress = hasChat ? may("comment") && !state.hasAddress && !answered.has(contact) : !isSigned;
+  // A suspended chat has no state until it is restored.
+  const chat = read("chat"), canAddAddress = chat?.suspended ? !chat.hasAddress : may("comment") && !state.hasAddress;
+  const lacksAddress = hasChat ? canAddAddress && !answered.has(contact) : !isSigned;
   const asks = address.value || (!isWithAI && (hasChat ? !hasReply || !outlivesPage() : !texts.repliesNow));
   find("#fleeting").hidden = outlivesPage();
   find("#by-email").hidden = !lacksAddress;
@@ -70,7 +72,9 @@ contact.onsubmit = async event => {
   if (!address.value || address.validity.typeMismatch) return rejectAddress(texts.badAddress);
   const result = await submit(contact, "address");
   rejectAddress(result?.error ?? "");
-  if (result?.status === 200) appendNote(texts.willEmail.replace("{}", () => address.value));
+  if (result?.status !== 200) return;
+  if (read("chat")) write("chat", { ...read("chat"), hasAddress: true });
+  appendNote(texts.willEmail.replace("{}", () => address.value));
 };
 
 question.onsubmit = helped.onsubmit = async event => {

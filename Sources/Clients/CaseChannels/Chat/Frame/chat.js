@@ -188,6 +188,7 @@ export class Chat {
     const waiting = [...this.#confirmed, ...queued.filter(line => !this.#echoes(line))];
     showWaiting(waiting);
     document.body.classList.toggle("begun", Boolean(chat || queued.length || find("#log").firstChild));
+    document.body.classList.toggle("saved", Boolean(chat?.suspended) && !queued.length);
     document.body.classList.toggle("has-chat", Boolean(chat));
     find("#attach").hidden = !this.#state?.actions.includes("comment");
     const replies = this.#lines.filter(line => !line.mine), seen = read("seen");

@@ -67,7 +67,7 @@ export class Outbox {
     // Another tab has had the outcome first.
     if (!read(line.id)) return { status: 200 };
     if (result.status === 200) {
-      if (result.token) write("chat", { token: result.token, case: result.case, suspended: result.suspended });
+      if (result.token) write("chat", { token: result.token, case: result.case, suspended: result.suspended, hasAddress: Boolean(address) });
       write(line.id, null);
       this.owner.confirmed({ ...line, version: result.version, case: result.case ?? chat.case });
     } else if (result.status === 401 && chat?.case === read("chat")?.case) {
