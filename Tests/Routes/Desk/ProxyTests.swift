@@ -34,6 +34,14 @@ import Testing
         }
     }
 
+    @Test func anUptimeCheckMayAskWithHEAD() async throws {
+        try await withNode { node in
+            for path in ["/", "/signin"] {
+                check(try await node.request(.head, path).status, is: 200)
+            }
+        }
+    }
+
     @Test func aNodesOptionsSetTheAddressAndTheProxies() async throws {
         func configure(_ options: inout NodeConfiguration) {
             options.settings = [

@@ -41,6 +41,10 @@ struct DeskRoutes: Sendable {
         channels.add(to: router)
         router.add(middleware: PagePolicy(logger: logger))
         page(router, "/") { session, _, _ in .redirect(to: Self.home(of: session.me)) }
+        // Uptime checks ask with HEAD.
+        for path: RouterPath in ["/", "signin"] {
+            router.head(path) { _, _ in Response(status: .ok) }
+        }
         router.get("assets/:hash/:name") { request, _ in
             try Assets.response(to: request, from: Area.all.lazy.map(\.assets))
         }
