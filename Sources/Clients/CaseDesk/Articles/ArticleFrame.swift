@@ -89,7 +89,7 @@ struct ArticleFrame {
             #"<p class="soft">\#(words.isEmpty ? t("No articles yet.") : t("No article has these words."))</p>"#
         return """
             <nav class="article-list" aria-label="\(t("Articles"))"><header><h2>\(t("Articles"))</h2>\(session.writesArticles ? new : nil)</header>\
-            <form action="\(Self.home)"><input type="search" name="q" value="\(words)" data-key="F" \
+            <form action="\(Self.home)"><input type="search" name="q" maxlength="\(SearchPage.wordsMax)" value="\(words)" data-key="F" \
             aria-label="\(t("Filter articles"))" placeholder="\(t("Filter articles"))"></form>\(articles.isEmpty ? [none] : groups)</nav>
             """
     }

@@ -126,7 +126,9 @@ struct BulkPage {
         case .resolve:
             return
                 "<p>\(t("No message is sent. To answer and resolve in one step, use Reply."))</p>"
-        case .spam: return "<p>\(t("The cases go to Trash, and their senders are blocked."))</p>"
+        case .spam:
+            return
+                "<p>\(t("The cases go to Trash. Senders of emails and callers are blocked, where that is safe."))</p>"
         case .delete: return "<p>\(t("A supervisor can restore them for 30 days."))</p>"
         case .take, .restore: return .nothing
         }

@@ -39,7 +39,7 @@ struct Navigation {
         var words = if case .find(let words) = view?.kind { words } else { "" }
         if case .search(let typed) = destination { words = typed }
         let find: HTML = """
-            <form class="find" action="/find" role="search">\(Icon.search.html())<input name="q" type="search" \
+            <form class="find" action="/find" role="search">\(Icon.search.html())<input name="q" type="search" maxlength="\(SearchPage.wordsMax)" \
             aria-label="\(t("Search cases and customers"))" placeholder="\(t("Search"))" value="\(words)" data-key="/" required><kbd aria-hidden="true">/</kbd></form>
             """
         let new: HTML = """

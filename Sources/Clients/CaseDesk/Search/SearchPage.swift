@@ -5,6 +5,9 @@ import WebPages
 
 /// The search field, its filters, and the cases that were found, each with its passages.
 struct SearchPage {
+    /// The characters that a search field takes. A much longer URL would be refused unread.
+    static let wordsMax = 1_000
+
     /// The number of cases on a page.
     static let hitsMax: UInt32 = 30
 
@@ -43,7 +46,7 @@ struct SearchPage {
         let label = t("Search in everything")
         return """
             <form class="ask" action="/find" role="search" aria-label="\(label)">\(Icon.search.html())\
-            <input type="search" name="q" value="\(address.words)" aria-label="\(label)" placeholder="\(label)" data-key="/">\
+            <input type="search" name="q" maxlength="\(Self.wordsMax)" value="\(address.words)" aria-label="\(label)" placeholder="\(label)" data-key="/">\
             \(address.chosen.map { Frame.hidden($0.name, $0.value) })</form>
             """
     }

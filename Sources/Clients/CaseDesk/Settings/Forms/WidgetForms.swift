@@ -98,7 +98,7 @@ extension SettingsData {
             setting(
                 "widget-cases",
                 t("Limit for each widget"),
-                count(t("new cases an hour")),
+                count(t("new cases an hour, on each node")),
                 hint: t(
                     "Further ones wait in the Trash for review. Signed-in customers don't count."
                 )
