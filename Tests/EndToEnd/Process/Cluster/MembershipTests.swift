@@ -221,7 +221,7 @@ struct MembershipTests {
         #expect(ids.isSubset(of: listed))
         var seen: Set<CaseID> = []
         while !ids.isSubset(of: seen), let event = try await events.next() {
-            seen.insert(try #require(event.caseID))
+            if !event.heartbeat { seen.insert(try #require(event.caseID)) }
         }
         #expect(ids.isSubset(of: seen))
         await client.shutdown()
