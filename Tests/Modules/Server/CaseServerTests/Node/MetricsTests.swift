@@ -50,9 +50,11 @@ import Testing
         // transaction commits, which a leader may delay briefly.
         var pages = try await rig.nodes.asyncMap { try await Self.page(of: $0.node) }
         // Also retry until the three Raft groups have three leaders in total. The sum can be off if
-        // leadership moves while the nodes are being scraped.
+        // leadership moves while the nodes are being scraped. A node serves before it is ready: it
+        // first waits for a heartbeat that shows it has caught up.
         while pages.reduce(0, { $0 + $1.sum("casecluster_cases") }) < 12
             || pages.reduce(0, { $0 + $1.sum("casecluster_group_is_leader") }) != 3
+            || pages.contains(where: { $0.sum("casecluster_node_ready") != 1 })
         {
             pages = try await rig.nodes.asyncMap { try await Self.page(of: $0.node) }
         }
