@@ -177,4 +177,5 @@ def test_the_nightly_comparison_names_the_odd_node_until_it_is_repaired(cluster)
     cluster.ctl("admin", "node", "drain", "2")
     replace(cluster, 2)
     until("the problem has gone", lambda: not damage(cluster))
-    cluster.ctl("admin", "cluster", "verify")
+    # The predecessor stays a member for a moment after it has lost its votes, and can't be compared.
+    until("all replicas are equal", lambda: not subprocess.call(cluster.command("admin", "cluster", "verify"), cwd=cluster.work))
