@@ -17,13 +17,10 @@ struct MembershipTests {
     private static let attempts = 3
     private static let workers = 32
 
-    private func load(
-        _ cluster: LocalCluster,
-        workers: Int = Self.workers
-    ) async throws -> CommentLoad {
+    private func load(_ cluster: LocalCluster) async throws -> CommentLoad {
         let token = try await cluster.admin().add("load", .agent)
         let client = try cluster.client(token: token) { $0.retry.attemptsMax = Self.attempts }
-        return try await CommentLoad(client, workers: workers)
+        return try await CommentLoad(client, workers: Self.workers)
     }
 
     @Test func aNodeWithoutOptionsGrowsIntoACluster() async throws {
@@ -166,8 +163,7 @@ struct MembershipTests {
             of: 5,
             ["--shards", "2", "--log-segment-bytes", "262144"]
         )
-        // More writers saturate two cores, and the test's own calls then miss their deadlines.
-        let load = try await load(cluster, workers: 4)
+        let load = try await load(cluster)
         await load.advance(by: 300)
         let map = try await cluster.status().groups.map(\.voters)
         #expect(map.count == 3)
