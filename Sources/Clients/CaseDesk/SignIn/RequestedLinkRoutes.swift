@@ -1,5 +1,4 @@
 import CaseClient
-import HTTP1Transport
 import Hummingbird
 import Translations
 
@@ -8,16 +7,13 @@ extension DeskRoutes {
     func requestLink(_ audience: SignInPage.Audience, _ submitted: Form) async throws -> Response {
         var form = submitted
         let email = form.required("email")
-        var options = CaseCallOptions()
-        options.sender = HTTP1Connection.current?.senderAddress
         do throws(CaseClientError) {
             if form.isValid {
                 try await client.access.requestLink(
                     .with {
                         ($0.email, $0.forCustomer) = (email, audience == .customer)
                         $0.language = form.t.code
-                    },
-                    options: options
+                    }
                 )
             }
         } catch {
