@@ -33,6 +33,9 @@ package struct HTML: ExpressibleByStringInterpolation, Sendable {
             text += component.html.text
         }
         package mutating func appendInterpolation(_ id: CaseID) { text += id.description }
+        package mutating func appendInterpolation(_ number: CaseNumber) {
+            text += number.description
+        }
         package mutating func appendInterpolation(_ number: some BinaryInteger) {
             text += "\(number)"
         }

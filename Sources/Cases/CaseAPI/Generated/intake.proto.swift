@@ -94,10 +94,13 @@ public struct SubmitResponse: Hashable, Sendable, CallMessage {
     public var externalKey: String = ""
     /// The case's status now.
     public var status: CaseStatus?
+    /// The case's number, or 0 if there is no case.
+    public var number: CaseNumber = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(330, self.number)
         writer.optional(5, self.status)
         writer.plain(4, self.externalKey)
         writer.plain(3, self.duplicate)
@@ -111,9 +114,10 @@ public struct SubmitResponse: Hashable, Sendable, CallMessage {
         self.duplicate = try reader.plain(3)
         self.externalKey = try reader.plain(4)
         self.status = try reader.known(5)
+        self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "outcome", 3: "duplicate", 4: "external_key", 5: "status"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "outcome", 3: "duplicate", 4: "external_key", 5: "status", 330: "number"] }
 
     /// The case that the mail, chat or call belongs to. Empty if there is none.
     public var caseID: CaseID? {

@@ -707,15 +707,18 @@ public struct Spam: Hashable, Sendable, ProtoMessage {
 public struct CaseLink: Hashable, Sendable, CallMessage {
     /// The relation between the cases.
     public var kind: LinkKind?
-    /// The other case's id, 13 characters.
+    /// The other case's id, 13 characters. A request may give its number instead.
     package var caseIDText: String = ""
     /// If the linked case was created from a message of this case, this is the number of that
     /// message's history entry. Otherwise 0. Output only.
     public var entry: UInt64 = 0
+    /// The other case's number. Returned only by Get, and 0 while that case's shard does not answer.
+    public var number: CaseNumber = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(330, self.number)
         writer.plain(3, self.entry)
         writer.plain(2, self.caseIDText)
         writer.optional(1, self.kind)
@@ -725,11 +728,12 @@ public struct CaseLink: Hashable, Sendable, CallMessage {
         self.kind = try reader.known(1)
         self.caseIDText = try reader.plain(2)
         self.entry = try reader.plain(3)
+        self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "case_id", 3: "entry"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "case_id", 3: "entry", 330: "number"] }
 
-    /// The other case's id, 13 characters.
+    /// The other case's id, 13 characters. A request may give its number instead.
     public var caseID: CaseID {
         get { CaseID(caseIDText) ?? .zero }
         set { caseIDText = newValue.description }
@@ -1055,6 +1059,7 @@ public struct Review: Hashable, Sendable, ProtoMessage {
 public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var idText: String = ""
+        internal var number: CaseNumber = 0
         internal var version: UInt64 = 0
         internal var statusIfKnown: CaseStatus?
         internal var title: String = ""
@@ -1116,6 +1121,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(330, self.number)
             writer.repeated(240, self.mentions)
             writer.optional(150, self.scheduledReply)
             writer.plain(140, self.isMerged)
@@ -1235,6 +1241,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isMerged = try reader.plain(140)
             self.scheduledReply = try reader.optional(150)
             self.mentions = try reader.repeated(240)
+            self.number = try reader.plain(330)
         }
     }
 
@@ -1244,6 +1251,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     package var idText: String {
         get { box.value.idText }
         _modify { Box.makeUnique(&box); yield &box.value.idText }
+    }
+    /// The number by which people know the case, shown as #104217. Every `case_id` of a request takes
+    /// it in place of the id.
+    public var number: CaseNumber {
+        get { box.value.number }
+        _modify { Box.makeUnique(&box); yield &box.value.number }
     }
     /// Increases by one with every accepted command.
     public var version: UInt64 {
@@ -1257,7 +1270,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.statusIfKnown }
     }
     /// The case's title. If it was taken from an internal note or a former customer's message, the
-    /// customer reads "Case ID" instead.
+    /// customer reads "Case #104217" instead.
     public var title: String {
         get { box.value.title }
         _modify { Box.makeUnique(&box); yield &box.value.title }
@@ -1460,7 +1473,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.draft }
     }
     /// True if this is only a summary of another team's case. The caller sees it because they serve
-    /// the same customer. Only the ID, title, requester, creation time and end time are set.
+    /// the same customer. Only the ID, number, title, requester, creation time and end time are set.
     public var isOutline: Bool {
         get { box.value.isOutline }
         _modify { Box.makeUnique(&box); yield &box.value.isOutline }
@@ -1565,7 +1578,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1958,10 +1971,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var isRedacted: Bool = false
         internal var articles: ArticleUse?
         internal var handOver: HandOverReason?
+        internal var otherNumber: CaseNumber = 0
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(330, self.otherNumber)
             writer.optional(191, self.handOver)
             writer.optional(190, self.articles)
             writer.plain(145, self.isRedacted)
@@ -2015,6 +2030,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isRedacted = try reader.plain(145)
             self.articles = try reader.known(190)
             self.handOver = try reader.known(191)
+            self.otherNumber = try reader.plain(330)
         }
     }
 
@@ -2153,6 +2169,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.handOver }
         _modify { Box.makeUnique(&box); yield &box.value.handOver }
     }
+    /// The number of the other case, if the entry links, merges or separates two cases. Returned only
+    /// by History, and 0 while that case's shard does not answer.
+    public var otherNumber: CaseNumber {
+        get { box.value.otherNumber }
+        _modify { Box.makeUnique(&box); yield &box.value.otherNumber }
+    }
 
     public init(
     ) {
@@ -2165,7 +2187,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 191: "hand_over"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 191: "hand_over", 330: "other_number"] }
 }
 
 /// A line of a chat.
@@ -2220,10 +2242,13 @@ public struct Receipt: Hashable, Sendable, CallMessage {
     public var blockedSender: String = ""
     /// After `restore`: the address or number that was unblocked, or empty.
     public var unblockedSender: String = ""
+    /// The case's number.
+    public var number: CaseNumber = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(330, self.number)
         writer.repeated(240, self.notMentioned)
         writer.plain(8, self.unblockedSender)
         writer.plain(7, self.blockedSender)
@@ -2245,9 +2270,10 @@ public struct Receipt: Hashable, Sendable, CallMessage {
         self.blockedSender = try reader.plain(7)
         self.unblockedSender = try reader.plain(8)
         self.notMentioned = try reader.repeated(240)
+        self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key", 240: "not_mentioned", 7: "blocked_sender", 8: "unblocked_sender"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key", 240: "not_mentioned", 7: "blocked_sender", 8: "unblocked_sender", 330: "number"] }
 
     /// The case.
     public var caseID: CaseID {

@@ -422,10 +422,13 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
     /// True if the case came above the widget's hourly limit, and waits in the trash for review. Don't
     /// promise a reply. Until then, `Send` and reads are refused with `visitor-limit`, `widget-cases`.
     public var suspended: Bool = false
+    /// The case's number.
+    public var number: CaseNumber = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(330, self.number)
         writer.plain(4, self.suspended)
         writer.plain(3, self.token)
         writer.plain(2, self.version)
@@ -437,9 +440,10 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
         self.version = try reader.plain(2)
         self.token = try reader.plain(3)
         self.suspended = try reader.plain(4)
+        self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "token", 4: "suspended"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "token", 4: "suspended", 330: "number"] }
 
     /// The case that has the message.
     public var caseID: CaseID {

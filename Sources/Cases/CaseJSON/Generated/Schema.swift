@@ -358,6 +358,7 @@ field Spam 2 source source string plain
 field CaseLink 1 kind kind LinkKind plain
 field CaseLink 2 case_id caseId string plain
 field CaseLink 3 entry entry uint64 plain
+field CaseLink 330 number number uint64 plain
 field Escalation 1 by by string plain
 field Escalation 2 reason reason string plain
 field Escalation 3 target target EscalationTarget plain
@@ -439,6 +440,7 @@ field Case 107 needs_call_back needsCallBack bool plain
 field Case 140 is_merged isMerged bool plain
 field Case 150 scheduled_reply scheduledReply ScheduledReply optional
 field Case 240 mentions mentions Mention repeated
+field Case 330 number number uint64 plain
 field Mention 1 name name string plain
 field Mention 2 by by string plain
 field Mention 3 entry entry uint64 plain
@@ -511,6 +513,7 @@ field Entry 105 call call PhoneCall optional
 field Entry 145 is_redacted isRedacted bool plain
 field Entry 190 articles articles ArticleUse optional
 field Entry 191 hand_over handOver HandOverReason plain
+field Entry 330 other_number otherNumber uint64 plain
 field ChatLine 1 at at int64 plain
 field ChatLine 2 name name string plain
 field ChatLine 3 role role Role plain
@@ -524,6 +527,7 @@ field Receipt 6 idempotency_key idempotencyKey string plain
 field Receipt 7 blocked_sender blockedSender string plain
 field Receipt 8 unblocked_sender unblockedSender string plain
 field Receipt 240 not_mentioned notMentioned string repeated
+field Receipt 330 number number uint64 plain
 field ErrorDetail 1 kind kind string plain
 field ErrorDetail 2 field field string plain
 field ErrorDetail 3 current_version currentVersion uint64 plain
@@ -1570,6 +1574,7 @@ field SubmitResponse 2 outcome outcome SubmitOutcome plain
 field SubmitResponse 3 duplicate duplicate bool plain
 field SubmitResponse 4 external_key externalKey string plain
 field SubmitResponse 5 status status CaseStatus plain
+field SubmitResponse 330 number number uint64 plain
 field RefusedRequest 1 limit limit uint32 plain
 field RefusedMail 1 at at int64 plain
 field RefusedMail 2 from from string plain
@@ -1643,6 +1648,7 @@ field VisitorReceipt 1 case_id caseId string plain
 field VisitorReceipt 2 version version uint64 plain
 field VisitorReceipt 3 token token string plain
 field VisitorReceipt 4 suspended suspended bool plain
+field VisitorReceipt 330 number number uint64 plain
 field grpc.health.v1.HealthCheckRequest 1 service service string plain
 field grpc.health.v1.HealthCheckResponse 1 status status grpc.health.v1.HealthCheckResponse.ServingStatus plain
 method /casecluster.v1.Backups/Create CreateBackupRequest BackupStatus

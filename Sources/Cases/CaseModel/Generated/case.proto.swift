@@ -89,6 +89,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var solutionAfter: UInt64
         internal var isSolutionAnswered: Bool
         internal var isRejected: Bool
+        internal var number: CaseNumber
         internal var lastMessage: LastMessageRecord?
         internal var noReply: NoReplyWait?
         internal var isForged: Bool
@@ -175,6 +176,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             solutionAfter: UInt64 = 0,
             isSolutionAnswered: Bool = false,
             isRejected: Bool = false,
+            number: CaseNumber = .zero,
             lastMessage: LastMessageRecord? = nil,
             noReply: NoReplyWait? = nil,
             isForged: Bool = false,
@@ -260,6 +262,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.solutionAfter = solutionAfter
             self.isSolutionAnswered = isSolutionAnswered
             self.isRejected = isRejected
+            self.number = number
             self.lastMessage = lastMessage
             self.noReply = noReply
             self.isForged = isForged
@@ -363,6 +366,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(38, self.isForged)
             writer.optional(37, self.noReply)
             writer.optional(36, self.lastMessage)
+            writer.plain(35, self.number)
             writer.plain(34, self.isRejected)
             writer.plain(33, self.isSolutionAnswered)
             writer.plain(32, self.solutionAfter)
@@ -434,6 +438,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.solutionAfter = try reader.plain(32)
             self.isSolutionAnswered = try reader.plain(33)
             self.isRejected = try reader.plain(34)
+            self.number = try reader.plain(35)
             self.lastMessage = try reader.optional(36)
             self.noReply = try reader.optional(37)
             self.isForged = try reader.plain(38)
@@ -521,6 +526,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.solutionAfter == right.solutionAfter else { return false }
             guard left.isSolutionAnswered == right.isSolutionAnswered else { return false }
             guard left.isRejected == right.isRejected else { return false }
+            guard left.number == right.number else { return false }
             guard left.lastMessage == right.lastMessage else { return false }
             guard left.noReply == right.noReply else { return false }
             guard left.isForged == right.isForged else { return false }
@@ -753,6 +759,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var isRejected: Bool {
         get { box.value.isRejected }
         _modify { Box.makeUnique(&box); yield &box.value.isRejected }
+    }
+    /// The number by which people know the case. It never changes, not even when the case is erased.
+    package var number: CaseNumber {
+        get { box.value.number }
+        _modify { Box.makeUnique(&box); yield &box.value.number }
     }
     /// The last public message. Staff only.
     package var lastMessage: LastMessageRecord? {
@@ -1057,6 +1068,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         solutionAfter: UInt64 = 0,
         isSolutionAnswered: Bool = false,
         isRejected: Bool = false,
+        number: CaseNumber = .zero,
         lastMessage: LastMessageRecord? = nil,
         noReply: NoReplyWait? = nil,
         isForged: Bool = false,
@@ -1108,7 +1120,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, number: number, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1136,6 +1148,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             links: links,
             queuedAt: queuedAt,
             resolvedAt: resolvedAt,
+            number: number,
             dueAt: dueAt,
             closedAt: closedAt,
             archivedAt: archivedAt,

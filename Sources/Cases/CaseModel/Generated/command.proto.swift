@@ -172,6 +172,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var salt: [UInt8]
         internal var reopenWindow: TimeSpan
         internal var retention: Retention?
+        internal var shardCount: UInt32
         internal var escalationQueue: QueueFacts?
         internal var mail: MailFacts?
         internal var assignment: AssignmentFacts?
@@ -195,6 +196,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             salt: [UInt8] = [],
             reopenWindow: TimeSpan = .days(7),
             retention: Retention? = nil,
+            shardCount: UInt32 = 0,
             escalationQueue: QueueFacts? = nil,
             mail: MailFacts? = nil,
             assignment: AssignmentFacts? = nil,
@@ -217,6 +219,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.salt = salt
             self.reopenWindow = reopenWindow
             self.retention = retention
+            self.shardCount = shardCount
             self.escalationQueue = escalationQueue
             self.mail = mail
             self.assignment = assignment
@@ -248,6 +251,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             writer.optional(11, self.assignment)
             writer.optional(10, self.mail)
             writer.optional(9, self.escalationQueue)
+            writer.plain(8, self.shardCount)
             writer.optional(7, self.retention)
             writer.plain(6, self.reopenWindow)
             writer.plain(5, self.salt)
@@ -265,6 +269,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.salt = try reader.plain(5)
             self.reopenWindow = try reader.plain(6)
             self.retention = try reader.optional(7)
+            self.shardCount = try reader.plain(8)
             self.escalationQueue = try reader.optional(9)
             self.mail = try reader.optional(10)
             self.assignment = try reader.optional(11)
@@ -289,6 +294,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.salt == right.salt else { return false }
             guard left.reopenWindow == right.reopenWindow else { return false }
             guard left.retention == right.retention else { return false }
+            guard left.shardCount == right.shardCount else { return false }
             guard left.escalationQueue == right.escalationQueue else { return false }
             guard left.mail == right.mail else { return false }
             guard left.assignment == right.assignment else { return false }
@@ -342,6 +348,12 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
     package var retention: Retention? {
         get { box.value.retention }
         _modify { Box.makeUnique(&box); yield &box.value.retention }
+    }
+    /// The cluster's number of shards, from which the shard derives its case numbers. Set only if the
+    /// action is `create`; the shard remembers it for follow-ups and splits.
+    package var shardCount: UInt32 {
+        get { box.value.shardCount }
+        _modify { Box.makeUnique(&box); yield &box.value.shardCount }
     }
     /// The target queue of an escalation, if it differs from the case's queue.
     package var escalationQueue: QueueFacts? {
@@ -428,6 +440,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         salt: [UInt8] = [],
         reopenWindow: TimeSpan = .days(7),
         retention: Retention? = nil,
+        shardCount: UInt32 = 0,
         escalationQueue: QueueFacts? = nil,
         mail: MailFacts? = nil,
         assignment: AssignmentFacts? = nil,
@@ -443,7 +456,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         named: [Actor] = [],
         isScheduled: Bool = false
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, shardCount: shardCount, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2612,6 +2625,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
     package var at: Timestamp
     /// The people whom a note names with @, but who may not read the case.
     package var notMentioned: [String]
+    /// The case's number.
+    package var number: CaseNumber
 
     package init(
         id: CaseID,
@@ -2619,7 +2634,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         status: CaseStatus,
         owner: PrincipalID? = nil,
         at: Timestamp,
-        notMentioned: [String] = []
+        notMentioned: [String] = [],
+        number: CaseNumber = .zero
     ) {
         self.id = id
         self.version = version
@@ -2627,10 +2643,12 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         self.owner = owner
         self.at = at
         self.notMentioned = notMentioned
+        self.number = number
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.repeated(240, self.notMentioned)
+        writer.plain(6, self.number)
         writer.plain(5, self.at)
         writer.optional(4, self.owner)
         writer.plain(3, self.status)
@@ -2644,6 +2662,7 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         self.status = try reader.plain(3)
         self.owner = try reader.optional(4)
         self.at = try reader.plain(5)
+        self.number = try reader.plain(6)
         self.notMentioned = try reader.repeated(240)
     }
 
@@ -2654,6 +2673,7 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         guard left.owner == right.owner else { return false }
         guard left.at == right.at else { return false }
         guard left.notMentioned.hasSameBytes(as: right.notMentioned) else { return false }
+        guard left.number == right.number else { return false }
         return true
     }
 }

@@ -28,6 +28,7 @@ extension Case {
         self.queuedAtMs = value.queuedAt.rawValue
         if let item = value.parkedReason { self.parkedReason = item }
         if let item = value.resolvedAt { self.resolvedAtMs = item.rawValue }
+        self.number = value.number
         if let item = value.lastMessage { self.lastMessage = .init(item) }
         if let item = value.dueAt { self.dueAtMs = item.rawValue }
         if let item = value.closedAt { self.closedAtMs = item.rawValue }
@@ -104,6 +105,7 @@ extension Receipt {
         if let item = value.owner { self.owner = item.rawValue }
         self.atMs = value.at.rawValue
         self.notMentioned = value.notMentioned
+        self.number = value.number
     }
 }
 
