@@ -81,7 +81,7 @@ KEYS = {
     "InviteResponse": "emailed obstacle? secret? link? expires_at",
     "Team": "name display_name?",
     "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills offer_time ai_agent ai_first ai_sends_unseen
-        service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after reminder? silence_after""",
+        service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after? reminder? silence_after? acknowledgement?""",
     "Token": "id=token_id principal kind created_at expires_at revoked name?",
     "Webhook": "name url account=principal? events text_only paused problem? secret_renewed_at",
     "WebhookDelivery": "event_id type case_id? at attempt status? problem?",

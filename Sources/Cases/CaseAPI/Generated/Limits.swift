@@ -561,6 +561,7 @@ extension PreviewEmailRequest {
         try LimitCheck.items(self.settings.count, "settings", max: 64)
         try LimitCheck.messages(self.settings, "settings")
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.size(self.acknowledgementText?.utf8.count ?? 0, "acknowledgement_text", max: 4096)
     }
 }
 
@@ -706,6 +707,7 @@ extension Queue {
         try LimitCheck.size(self.displayName.utf8.count, "display_name", max: 256)
         try LimitCheck.items(self.addresses.count, "addresses", max: 64)
         try LimitCheck.sizes(self.addresses, "addresses", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.acknowledgement.utf8.count, "acknowledgement", max: 4096)
         try LimitCheck.size(self.signature.utf8.count, "signature", max: 4096)
         try LimitCheck.items(self.skills.count, "skills", max: 32)
         try LimitCheck.sizes(self.skills, "skills", max: 320) { $0.utf8.count }

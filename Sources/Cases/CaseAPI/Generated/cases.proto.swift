@@ -1503,10 +1503,16 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
     public var settings: [NamedValue] = []
     /// The queue of the sample reply. Empty selects the default queue.
     public var queue: String = ""
+    /// If true, the sample is an acknowledgement: that of `queue`, or without one the company's.
+    public var acknowledgement: Bool = false
+    /// A text to try in place of that acknowledgement's saved one.
+    public var acknowledgementText: String?
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(321, self.acknowledgementText)
+        writer.plain(320, self.acknowledgement)
         writer.plain(4, self.queue)
         writer.repeated(3, self.settings)
         writer.plain(2, self.number)
@@ -1518,9 +1524,11 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
         self.number = try reader.plain(2)
         self.settings = try reader.repeated(3)
         self.queue = try reader.plain(4)
+        self.acknowledgement = try reader.plain(320)
+        self.acknowledgementText = try reader.optional(321)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "settings", 4: "queue"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "settings", 4: "queue", 320: "acknowledgement", 321: "acknowledgement_text"] }
 
     /// The case. Empty selects a sample reply by the caller.
     public var caseID: CaseID? {
@@ -2148,10 +2156,12 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var fields: [CustomField] = []
         internal var aids: WritingAids?
         internal var views: [CountedView] = []
+        internal var hasTargets: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(320, self.hasTargets)
             writer.repeated(210, self.views)
             writer.optional(180, self.aids)
             writer.repeated(150, self.fields)
@@ -2187,6 +2197,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             self.fields = try reader.repeated(150)
             self.aids = try reader.optional(180)
             self.views = try reader.repeated(210)
+            self.hasTargets = try reader.plain(320)
         }
     }
 
@@ -2274,6 +2285,11 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.views }
         _modify { Box.makeUnique(&box); yield &box.value.views }
     }
+    /// True if a queue has an SLA target, its own or the company's.
+    public var hasTargets: Bool {
+        get { box.value.hasTargets }
+        _modify { Box.makeUnique(&box); yield &box.value.hasTargets }
+    }
 
     public init(
     ) {
@@ -2286,7 +2302,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields", 180: "aids", 210: "views"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields", 180: "aids", 210: "views", 320: "has_targets"] }
 }
 
 /// The parts of the knowledge base and the AI agent that can help an agent to write.

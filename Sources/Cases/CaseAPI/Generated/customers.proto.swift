@@ -28,10 +28,13 @@ public struct Customer: Hashable, Sendable, CallMessage {
     /// The customer's page in the CRM, by the setting `crm-link`. Empty without that setting, or if
     /// the customer lacks a value that it needs.
     public var crmLink: String = ""
+    /// The name that the profile itself has. Empty if `name` comes from a case.
+    public var profileName: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(320, self.profileName)
         writer.plain(11, self.crmLink)
         writer.repeated(10, self.merges)
         writer.repeated(9, self.notes)
@@ -57,9 +60,10 @@ public struct Customer: Hashable, Sendable, CallMessage {
         self.notes = try reader.repeated(9)
         self.merges = try reader.repeated(10)
         self.crmLink = try reader.plain(11)
+        self.profileName = try reader.plain(320)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link", 320: "profile_name"] }
 }
 
 /// A note about a customer. Only staff can read it.
@@ -165,32 +169,64 @@ public struct GetCustomerRequest: Hashable, Sendable, CallMessage {
 }
 
 /// A customer and a page of their cases.
-public struct CustomerResponse: Hashable, Sendable, CallMessage {
+public struct CustomerResponse: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var customer: Customer = .init()
+        internal var cases: [Case] = []
+        internal var nextPageToken: String = ""
+        internal var caseCount: UInt64 = 0
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(4, self.caseCount)
+            writer.plain(3, self.nextPageToken)
+            writer.repeated(2, self.cases)
+            writer.unlessEmpty(1, self.customer)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            if let value: Customer = try reader.optional(1) { self.customer = value }
+            self.cases = try reader.repeated(2)
+            self.nextPageToken = try reader.plain(3)
+            self.caseCount = try reader.plain(4)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The customer. An identity that has neither a profile nor a case gives one without a name.
-    public var customer: Customer = .init()
+    public var customer: Customer {
+        get { box.value.customer }
+        _modify { Box.makeUnique(&box); yield &box.value.customer }
+    }
     /// Active cases, newest first, followed by ended ones. An agent who can see one of the customer's
     /// cases gets those of other teams as outlines.
-    public var cases: [Case] = []
+    public var cases: [Case] {
+        get { box.value.cases }
+        _modify { Box.makeUnique(&box); yield &box.value.cases }
+    }
     /// The token for the next page. Empty at the end of the list.
-    public var nextPageToken: String = ""
+    public var nextPageToken: String {
+        get { box.value.nextPageToken }
+        _modify { Box.makeUnique(&box); yield &box.value.nextPageToken }
+    }
     /// The number of cases on all pages.
-    public var caseCount: UInt64 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.caseCount)
-        writer.plain(3, self.nextPageToken)
-        writer.repeated(2, self.cases)
-        writer.unlessEmpty(1, self.customer)
+    public var caseCount: UInt64 {
+        get { box.value.caseCount }
+        _modify { Box.makeUnique(&box); yield &box.value.caseCount }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        if let value: Customer = try reader.optional(1) { self.customer = value }
-        self.cases = try reader.repeated(2)
-        self.nextPageToken = try reader.plain(3)
-        self.caseCount = try reader.plain(4)
+    public init(
+    ) {
+        box = Box(Fields())
     }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "cases", 3: "next_page_token", 4: "case_count"] }
 }

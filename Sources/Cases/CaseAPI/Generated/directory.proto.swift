@@ -891,7 +891,9 @@ public struct ListTeamsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "teams", 2: "more", 3: "directory_version"] }
 }
 
-/// A queue.
+/// A queue. Its SLA, business hours and automatic emails are the company's, as the settings have
+/// them. The fields for these hold only what the queue overrides: empty or unset means "as the
+/// company".
 public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
@@ -899,7 +901,8 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var displayName: String = ""
         internal var addresses: [String] = []
         internal var commentPends: Bool?
-        internal var acknowledges: Bool = false
+        internal var acknowledges: Bool?
+        internal var acknowledgement: String = ""
         internal var signature: String = ""
         internal var skills: [String] = []
         internal var offerTime: String = ""
@@ -908,7 +911,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var hours: String = ""
         internal var holidays: [String] = []
         internal var zone: String = ""
-        internal var callsForHelp: Bool = false
+        internal var callsForHelp: Bool?
         internal var absentTime: String = ""
         internal var aiSendsUnseen: Bool = false
         internal var remindAfter: String = ""
@@ -920,6 +923,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(320, self.acknowledgement)
             writer.plain(170, self.aiAgent)
             writer.repeated(26, self.helpers)
             writer.plain(23, self.silenceAfter)
@@ -927,7 +931,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(21, self.remindAfter)
             writer.plain(20, self.aiSendsUnseen)
             writer.plain(16, self.absentTime)
-            writer.plain(15, self.callsForHelp)
+            writer.optional(15, self.callsForHelp)
             writer.plain(14, self.zone)
             writer.repeated(13, self.holidays)
             writer.plain(12, self.hours)
@@ -936,7 +940,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(9, self.offerTime)
             writer.repeated(8, self.skills)
             writer.plain(7, self.signature)
-            writer.plain(6, self.acknowledges)
+            writer.optional(6, self.acknowledges)
             writer.optional(5, self.commentPends)
             writer.repeated(4, self.addresses)
             writer.plain(3, self.displayName)
@@ -950,7 +954,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.displayName = try reader.plain(3)
             self.addresses = try reader.repeated(4)
             self.commentPends = try reader.optional(5)
-            self.acknowledges = try reader.plain(6)
+            self.acknowledges = try reader.optional(6)
             self.signature = try reader.plain(7)
             self.skills = try reader.repeated(8)
             self.offerTime = try reader.plain(9)
@@ -959,7 +963,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.hours = try reader.plain(12)
             self.holidays = try reader.repeated(13)
             self.zone = try reader.plain(14)
-            self.callsForHelp = try reader.plain(15)
+            self.callsForHelp = try reader.optional(15)
             self.absentTime = try reader.plain(16)
             self.aiSendsUnseen = try reader.plain(20)
             self.remindAfter = try reader.plain(21)
@@ -967,6 +971,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.silenceAfter = try reader.plain(23)
             self.helpers = try reader.repeated(26)
             self.aiAgent = try reader.plain(170)
+            self.acknowledgement = try reader.plain(320)
         }
     }
 
@@ -999,10 +1004,16 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.commentPends }
     }
     /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
-    /// machine-generated.
-    public var acknowledges: Bool {
+    /// machine-generated. Overrides the setting `acknowledge`.
+    public var acknowledges: Bool? {
         get { box.value.acknowledges }
         _modify { Box.makeUnique(&box); yield &box.value.acknowledges }
+    }
+    /// The acknowledgement's text, at most 4,096 bytes, with the placeholders of a saved reply.
+    /// Overrides the setting `acknowledgement-text`.
+    public var acknowledgement: String {
+        get { box.value.acknowledgement }
+        _modify { Box.makeUnique(&box); yield &box.value.acknowledgement }
     }
     /// The signature appended to each mailed reply. At most 4,096 bytes.
     public var signature: String {
@@ -1029,24 +1040,25 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// The service-level targets, counted in opening hours. Examples: "first-answer 4h", "next-answer
     /// 8h", "solution 40h", or for one priority "urgent first-answer 30m". At most 15 targets, each
-    /// from 1s to 90d.
+    /// from 1s to 90d, or "none". Overrides the setting `sla`.
     public var serviceLevels: [String] {
         get { box.value.serviceLevels }
         _modify { Box.makeUnique(&box); yield &box.value.serviceLevels }
     }
-    /// The opening hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00". Empty means
-    /// always open.
+    /// The opening hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or "always".
+    /// Overrides the setting `hours`.
     public var hours: String {
         get { box.value.hours }
         _modify { Box.makeUnique(&box); yield &box.value.hours }
     }
-    /// Non-working days, for example 2026-12-25. At most 200.
+    /// Non-working days, for example 2026-12-25, or "none". At most 200. Overrides the setting
+    /// `holidays`.
     public var holidays: [String] {
         get { box.value.holidays }
         _modify { Box.makeUnique(&box); yield &box.value.holidays }
     }
-    /// The time zone of the hours and holidays, for example Europe/Stockholm. Empty selects the zone
-    /// that the cluster has when the queue is saved.
+    /// The time zone of the hours and holidays, for example Europe/Stockholm. Overrides the setting
+    /// `zone`.
     public var zone: String {
         get { box.value.zone }
         _modify { Box.makeUnique(&box); yield &box.value.zone }
@@ -1054,7 +1066,8 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     /// If true, supervisors are alerted when a reply or solution is late. The case then appears in a
     /// separate list for supervisors, and is served before other cases of the same priority. The owner
     /// keeps the case. Urgent cases always raise the alert immediately, regardless of this setting.
-    public var callsForHelp: Bool {
+    /// Overrides the setting `sla-alert`.
+    public var callsForHelp: Bool? {
         get { box.value.callsForHelp }
         _modify { Box.makeUnique(&box); yield &box.value.callsForHelp }
     }
@@ -1073,7 +1086,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.aiSendsUnseen }
     }
     /// How long to wait before reminding a customer who has not answered a question, for example 3d or
-    /// "never". Empty means 3d. Only one reminder is sent.
+    /// "never". Only one reminder is sent. Overrides the setting `remind-after`.
     ///
     /// The wait starts when the question is delivered. Days are counted in the queue's working days,
     /// and any remaining hours in its opening hours.
@@ -1081,16 +1094,15 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.remindAfter }
         _modify { Box.makeUnique(&box); yield &box.value.remindAfter }
     }
-    /// The text of the reminder, at most 1,024 bytes. Empty selects the default text in the customer's
-    /// language.
+    /// The text of the reminder, at most 1,024 bytes. Overrides the setting `reminder-text`.
     public var reminder: String {
         get { box.value.reminder }
         _modify { Box.makeUnique(&box); yield &box.value.reminder }
     }
     /// How long a case waits for an answer before it becomes active again for its owner. The same
     /// limit applies to a case that was parked (put on hold) without an end time. Days are counted in
-    /// the queue's working days, and any remaining hours in its opening hours. The range is 1s to 90d;
-    /// empty means 7d.
+    /// the queue's working days, and any remaining hours in its opening hours. The range is 1s to 90d.
+    /// Overrides the setting `silence-after`.
     public var silenceAfter: String {
         get { box.value.silenceAfter }
         _modify { Box.makeUnique(&box); yield &box.value.silenceAfter }
@@ -1119,7 +1131,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent"] }
 }
 
 /// A text that staff send often. With steps, it is a macro.
@@ -2005,9 +2017,9 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
     public var signature: Bool = false
     /// The setting desk-address is set.
     public var publicAddress: Bool = false
-    /// A queue has business hours.
+    /// The company or a queue has business hours.
     public var hours: Bool = false
-    /// A queue has an SLA target.
+    /// The company or a queue has an SLA target.
     public var sla: Bool = false
     /// There are at least two agents or supervisors.
     public var teammates: Bool = false

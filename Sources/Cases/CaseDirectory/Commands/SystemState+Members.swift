@@ -357,6 +357,8 @@ extension SystemState {
         guard queue(changed.defaultQueue) != nil else {
             throw .notFound(field: "default-queue", id: changed.defaultQueue.rawValue)
         }
+        // The shards know their copy of the rules by this version.
+        if changed.rules != settings.rules { meta.directoryVersion += 1 }
         if changed != settings { store(.settings(changed)) }
         return ""
     }

@@ -623,183 +623,38 @@ package struct TeamRecord: Hashable, Sendable, ProtoMessage {
 }
 
 /// A queue for the unassigned cases of one topic.
-package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
-    struct Fields: Hashable, Sendable {
-        internal var id: QueueID
-        internal var title: String
-        internal var team: TeamID
-        internal var recipients: [String]
-        internal var requiredSkills: [String]
-        internal var aiSendsUnseen: Bool
-        internal var isAIFirst: Bool
-        internal var offerTime: TimeSpan
-        internal var acknowledges: Bool
-        internal var signature: String
-        internal var service: QueueService
-        internal var absentTime: TimeSpan
-        internal var helpers: [PrincipalID]
-        internal var hasAssistant: Bool
-
-        internal init(
-            id: QueueID,
-            title: String = "",
-            team: TeamID,
-            recipients: [String] = [],
-            requiredSkills: [String] = [],
-            aiSendsUnseen: Bool = false,
-            isAIFirst: Bool = false,
-            offerTime: TimeSpan = SystemLimits.offerTimeDefault,
-            acknowledges: Bool = false,
-            signature: String = "",
-            service: QueueService = QueueService(),
-            absentTime: TimeSpan = SystemLimits.absentTimeDefault,
-            helpers: [PrincipalID] = [],
-            hasAssistant: Bool = false
-        ) {
-            self.id = id
-            self.title = title
-            self.team = team
-            self.recipients = recipients
-            self.requiredSkills = requiredSkills
-            self.aiSendsUnseen = aiSendsUnseen
-            self.isAIFirst = isAIFirst
-            self.offerTime = offerTime
-            self.acknowledges = acknowledges
-            self.signature = signature
-            self.service = service
-            self.absentTime = absentTime
-            self.helpers = helpers
-            self.hasAssistant = hasAssistant
-        }
-
-        internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(170, self.hasAssistant)
-            writer.repeated(14, self.helpers)
-            writer.plain(13, self.absentTime)
-            writer.plain(12, self.service)
-            writer.plain(11, self.signature)
-            writer.plain(10, self.acknowledges)
-            writer.plain(9, self.offerTime)
-            writer.plain(8, self.isAIFirst)
-            writer.plain(7, self.aiSendsUnseen)
-            writer.repeated(5, self.requiredSkills)
-            writer.repeated(4, self.recipients)
-            writer.plain(3, self.team)
-            writer.plain(2, self.title)
-            writer.plain(1, self.id)
-        }
-
-        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            self.id = try reader.plain(1)
-            self.title = try reader.plain(2)
-            self.team = try reader.plain(3)
-            self.recipients = try reader.repeated(4)
-            self.requiredSkills = try reader.repeated(5)
-            self.aiSendsUnseen = try reader.plain(7)
-            self.isAIFirst = try reader.plain(8)
-            self.offerTime = try reader.plain(9)
-            self.acknowledges = try reader.plain(10)
-            self.signature = try reader.plain(11)
-            self.service = try reader.plain(12)
-            self.absentTime = try reader.plain(13)
-            self.helpers = try reader.repeated(14)
-            self.hasAssistant = try reader.plain(170)
-        }
-
-        internal static func == (left: Self, right: Self) -> Bool {
-            guard left.id == right.id else { return false }
-            guard left.title.hasSameBytes(as: right.title) else { return false }
-            guard left.team == right.team else { return false }
-            guard left.recipients.hasSameBytes(as: right.recipients) else { return false }
-            guard left.requiredSkills.hasSameBytes(as: right.requiredSkills) else { return false }
-            guard left.aiSendsUnseen == right.aiSendsUnseen else { return false }
-            guard left.isAIFirst == right.isAIFirst else { return false }
-            guard left.offerTime == right.offerTime else { return false }
-            guard left.acknowledges == right.acknowledges else { return false }
-            guard left.signature.hasSameBytes(as: right.signature) else { return false }
-            guard left.service == right.service else { return false }
-            guard left.absentTime == right.absentTime else { return false }
-            guard left.helpers == right.helpers else { return false }
-            guard left.hasAssistant == right.hasAssistant else { return false }
-            return true
-        }
-    }
-
-    var box: Box<Fields>
-
+package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     /// The name that identifies the queue in commands.
-    package var id: QueueID {
-        get { box.value.id }
-        _modify { Box.makeUnique(&box); yield &box.value.id }
-    }
+    package var id: QueueID
     /// The display name. May be empty.
-    package var title: String {
-        get { box.value.title }
-        _modify { Box.makeUnique(&box); yield &box.value.title }
-    }
-    package var team: TeamID {
-        get { box.value.team }
-        _modify { Box.makeUnique(&box); yield &box.value.team }
-    }
+    package var title: String
+    package var team: TeamID
     /// The mail addresses, phone numbers and chat widgets routed to this queue, in `ContactURI`
     /// format. Sorted and unique.
-    package var recipients: [String] {
-        get { box.value.recipients }
-        _modify { Box.makeUnique(&box); yield &box.value.recipients }
-    }
+    package var recipients: [String]
     /// The skills that an agent needs for this queue's cases. Sorted and unique.
-    package var requiredSkills: [String] {
-        get { box.value.requiredSkills }
-        _modify { Box.makeUnique(&box); yield &box.value.requiredSkills }
-    }
+    package var requiredSkills: [String]
     /// If true, AI agents take new cases and reply to customers without human review.
-    package var aiSendsUnseen: Bool {
-        get { box.value.aiSendsUnseen }
-        _modify { Box.makeUnique(&box); yield &box.value.aiSendsUnseen }
-    }
+    package var aiSendsUnseen: Bool
     /// If true, new cases are reserved for AI agents until `offerTime` has passed. This applies only
     /// if AI agents may reply in this queue.
-    package var isAIFirst: Bool {
-        get { box.value.isAIFirst }
-        _modify { Box.makeUnique(&box); yield &box.value.isAIFirst }
-    }
+    package var isAIFirst: Bool
     /// How long an agent has to accept a case that is offered to them.
-    package var offerTime: TimeSpan {
-        get { box.value.offerTime }
-        _modify { Box.makeUnique(&box); yield &box.value.offerTime }
-    }
-    /// If true, a mail that creates a case gets an automatic acknowledgement.
-    package var acknowledges: Bool {
-        get { box.value.acknowledges }
-        _modify { Box.makeUnique(&box); yield &box.value.acknowledges }
-    }
+    package var offerTime: TimeSpan
+    /// If true, a case stays open after its owner's reply instead of becoming pending.
+    package var keepsOpen: Bool
     /// The signature appended to each mailed reply. It may have several lines.
-    package var signature: String {
-        get { box.value.signature }
-        _modify { Box.makeUnique(&box); yield &box.value.signature }
-    }
-    /// The queue's service levels and opening hours.
-    package var service: QueueService {
-        get { box.value.service }
-        _modify { Box.makeUnique(&box); yield &box.value.service }
-    }
+    package var signature: String
+    /// The rules in which the queue differs from the company. Read them with `SystemState.rules(of:)`.
+    package var overrides: RuleOverrides
     /// How long a case stays with an absent owner while the customer waits for a reply. Only opening
     /// hours count.
-    package var absentTime: TimeSpan {
-        get { box.value.absentTime }
-        _modify { Box.makeUnique(&box); yield &box.value.absentTime }
-    }
+    package var absentTime: TimeSpan
     /// The supervisors to alert when a case needs help, sorted and unique. Empty means all supervisors
     /// of the team.
-    package var helpers: [PrincipalID] {
-        get { box.value.helpers }
-        _modify { Box.makeUnique(&box); yield &box.value.helpers }
-    }
+    package var helpers: [PrincipalID]
     /// If true, the built-in AI agent gets the new cases that it may answer.
-    package var hasAssistant: Bool {
-        get { box.value.hasAssistant }
-        _modify { Box.makeUnique(&box); yield &box.value.hasAssistant }
-    }
+    package var hasAssistant: Bool
 
     package init(
         id: QueueID,
@@ -810,21 +665,80 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage, CustomReflectable {
         aiSendsUnseen: Bool = false,
         isAIFirst: Bool = false,
         offerTime: TimeSpan = SystemLimits.offerTimeDefault,
-        acknowledges: Bool = false,
+        keepsOpen: Bool = false,
         signature: String = "",
-        service: QueueService = QueueService(),
+        overrides: RuleOverrides = RuleOverrides(),
         absentTime: TimeSpan = SystemLimits.absentTimeDefault,
         helpers: [PrincipalID] = [],
         hasAssistant: Bool = false
     ) {
-        box = Box(Fields(id: id, title: title, team: team, recipients: recipients, requiredSkills: requiredSkills, aiSendsUnseen: aiSendsUnseen, isAIFirst: isAIFirst, offerTime: offerTime, acknowledges: acknowledges, signature: signature, service: service, absentTime: absentTime, helpers: helpers, hasAssistant: hasAssistant))
+        self.id = id
+        self.title = title
+        self.team = team
+        self.recipients = recipients
+        self.requiredSkills = requiredSkills
+        self.aiSendsUnseen = aiSendsUnseen
+        self.isAIFirst = isAIFirst
+        self.offerTime = offerTime
+        self.keepsOpen = keepsOpen
+        self.signature = signature
+        self.overrides = overrides
+        self.absentTime = absentTime
+        self.helpers = helpers
+        self.hasAssistant = hasAssistant
     }
 
-    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
-    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
-    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
-    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(321, self.overrides)
+        writer.plain(320, self.keepsOpen)
+        writer.plain(170, self.hasAssistant)
+        writer.repeated(14, self.helpers)
+        writer.plain(13, self.absentTime)
+        writer.plain(11, self.signature)
+        writer.plain(9, self.offerTime)
+        writer.plain(8, self.isAIFirst)
+        writer.plain(7, self.aiSendsUnseen)
+        writer.repeated(5, self.requiredSkills)
+        writer.repeated(4, self.recipients)
+        writer.plain(3, self.team)
+        writer.plain(2, self.title)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.title = try reader.plain(2)
+        self.team = try reader.plain(3)
+        self.recipients = try reader.repeated(4)
+        self.requiredSkills = try reader.repeated(5)
+        self.aiSendsUnseen = try reader.plain(7)
+        self.isAIFirst = try reader.plain(8)
+        self.offerTime = try reader.plain(9)
+        self.signature = try reader.plain(11)
+        self.absentTime = try reader.plain(13)
+        self.helpers = try reader.repeated(14)
+        self.hasAssistant = try reader.plain(170)
+        self.keepsOpen = try reader.plain(320)
+        self.overrides = try reader.plain(321)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.id == right.id else { return false }
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.team == right.team else { return false }
+        guard left.recipients.hasSameBytes(as: right.recipients) else { return false }
+        guard left.requiredSkills.hasSameBytes(as: right.requiredSkills) else { return false }
+        guard left.aiSendsUnseen == right.aiSendsUnseen else { return false }
+        guard left.isAIFirst == right.isAIFirst else { return false }
+        guard left.offerTime == right.offerTime else { return false }
+        guard left.keepsOpen == right.keepsOpen else { return false }
+        guard left.signature.hasSameBytes(as: right.signature) else { return false }
+        guard left.overrides == right.overrides else { return false }
+        guard left.absentTime == right.absentTime else { return false }
+        guard left.helpers == right.helpers else { return false }
+        guard left.hasAssistant == right.hasAssistant else { return false }
+        return true
+    }
 }
 
 /// A text that staff send often.

@@ -34,9 +34,6 @@ extension WorkQueue: DirectoryItem {
             throw .invalid(field: "queue.offer_time", reason: "takes 5s to 7d")
         }
         try check(absentTime, field: "queue.absent_time")
-        let rule = service.noReply
-        try check(rule.remindsAfter ?? rule.endsAfter, field: "queue.remind_after")
-        try check(rule.endsAfter, field: "queue.silence_after")
         for id in helpers where state.principal(id)?.role != .supervisor {
             guard state.principal(id) != nil else {
                 throw .notFound(field: "queue.helpers", id: id.rawValue)

@@ -22,12 +22,54 @@ extension ClusterSettings {
             { assign(NightSchedule($1), to: &$0.night) }
         ),
         row(
-            "zone",
+            .zone,
             "a name of the zone database, as Europe/Stockholm",
-            "Etc/UTC",
-            "The time zone of the night's time of day.",
-            { $0.zone },
-            { assign(zoneName($1), to: &$0.zone) }
+            "The time zone of business hours, reports and the nightly run."
+        ),
+        row(
+            .hours,
+            "days and times, as mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00, or always",
+            "The business hours, which SLA targets and reminders count. A queue may have its own."
+        ),
+        row(
+            .holidays,
+            "at most \(RequestLimits.holidaysMax) days with commas between them, as 2026-12-25, or none",
+            "The days on which the company is closed. A queue may have its own."
+        ),
+        row(
+            .sla,
+            "targets with commas between them, as first-answer 4h, urgent first-answer 30m, or none",
+            "The SLA targets for first-answer, next-answer and solution, in business hours. A queue may have its own."
+        ),
+        row(
+            .slaAlert,
+            "on or off",
+            "Supervisors are alerted when a case is overdue. A queue may decide otherwise."
+        ),
+        row(
+            .acknowledge,
+            "on or off",
+            "Each email that opens a case is acknowledged. A queue may decide otherwise."
+        ),
+        row(
+            .acknowledgementText,
+            "a text of at most \(RequestLimits.valueBytesMax) bytes, or nothing",
+            "The acknowledgement; may hold {first_name}, {customer} and {agent}. Empty: a standard text in the customer's language."
+        ),
+        row(
+            .remindAfter,
+            "a duration from 1s to 90d, or never",
+            "The working days after which a customer who has not replied is reminded, once. A queue may have its own."
+        ),
+        row(
+            .reminderText,
+            "a text of at most \(RequestLimits.lineBytesMax) bytes, or nothing",
+            "The reminder. Empty: a standard text in the customer's language."
+        ),
+        row(
+            .silenceAfter,
+            "a duration from 1s to 90d",
+            "The working days after which a pending case, or one parked without a date, returns to its owner. A queue may have its own."
         ),
         row(
             "key-retention",
@@ -394,6 +436,19 @@ extension ClusterSettings {
             ),
             read: read,
             write: write
+        )
+    }
+
+    private static func row(_ rule: QueueRule, _ form: String, _ purpose: String) -> Row {
+        Row(
+            description: Description(
+                name: rule.rawValue,
+                form: form,
+                defaultValue: QueueRules().text(of: rule),
+                purpose: purpose
+            ),
+            read: { $0.rules.text(of: rule) },
+            write: nil
         )
     }
 

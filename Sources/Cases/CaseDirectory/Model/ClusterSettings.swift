@@ -13,7 +13,10 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The schedule of the nightly job that archives closed cases.
     package internal(set) var night = NightSchedule.daily(minute: 120)
     /// The cluster's time zone, by its name in the zone database.
-    package internal(set) var zone = "Etc/UTC"
+    package var zone: String { rules.service.hours.zone }
+    /// The company's SLA, business hours and automatic emails. `SystemState.rules(of:)` adds what a
+    /// queue overrides.
+    package internal(set) var rules = QueueRules()
     /// How long results are remembered under idempotency keys.
     package internal(set) var keyRetention = TimeSpan.days(1)
     /// How long a shard keeps the items of its change feed.
@@ -134,8 +137,9 @@ package struct ClusterSettings: Hashable, Sendable {
     struct Row: Sendable {
         let description: Description
         let read: @Sendable (ClusterSettings) -> String
-        /// Parses and stores a value. Returns false if the value is invalid.
-        let write: @Sendable (inout ClusterSettings, String) -> Bool
+        /// Parses and stores a value. Returns false if the value is invalid. Nil for a `QueueRule`,
+        /// which `QueueRules` parses.
+        let write: (@Sendable (inout ClusterSettings, String) -> Bool)?
 
         /// The value as staff may see it.
         func shown(in settings: ClusterSettings) -> String {
@@ -159,12 +163,22 @@ package struct ClusterSettings: Hashable, Sendable {
     ///   expected format. `SystemState` and the node check separately whether a queue or time zone
     ///   exists.
     package mutating func set(_ name: String, to value: String) throws(SystemRefusal) {
+        guard name != QueueRules.offsetsName else { return rules.setOffsets(value) }
         guard let row = Self.rows.first(where: { TextKey($0.description.name) == TextKey(name) })
         else {
             throw .notFound(field: "setting", id: String(name.prefix(64)))
         }
         let value = value.isEmpty ? row.description.defaultValue : value
-        guard row.write(&self, value) else {
+        if let rule = QueueRule(rawValue: name) {
+            do throws(SystemRefusal) {
+                return try rules.set(rule, to: value)
+            } catch {
+                var reason = "takes \(row.description.form)"
+                if case .invalid(_, let exact) = error { reason = exact }
+                throw .invalid(field: name, reason: reason)
+            }
+        }
+        guard row.write?(&self, value) == true else {
             throw .invalid(field: name, reason: "takes \(row.description.form)")
         }
     }
@@ -183,7 +197,8 @@ package struct ClusterSettings: Hashable, Sendable {
 
 extension ClusterSettings: ProtoWrapper {
     package var rawValue: SettingValues {
-        SettingValues(values: Self.rows.map { NamedValue($0.description.name, $0.read(self)) })
+        let values = Self.rows.map { NamedValue($0.description.name, $0.read(self)) }
+        return SettingValues(values: values + [rules.offsets])
     }
 
     /// Returns nil if a setting is unknown to this program or has an invalid value.

@@ -7,7 +7,7 @@ extension SystemState {
     package var now: Timestamp { meta.now }
     /// The highest coordinator epoch seen.
     package var epoch: Epoch { meta.epoch }
-    /// Grows with every change of principals, teams, queues, tokens or presence.
+    /// Grows with every change of principals, teams, queues, tokens, presence or `QueueRules`.
     package var directoryVersion: UInt64 { meta.directoryVersion }
     /// Grows with every change of members or the shard map.
     package var mapVersion: UInt64 { meta.mapVersion }
@@ -134,17 +134,6 @@ extension SystemState {
             teams: teams(of: entry),
             isAvailable: presence(of: id) == .available
         )
-    }
-
-    /// The team and the service-level targets of each queue. Every shard stores a copy of this
-    /// data.
-    package var service: [QueueID: QueueService] {
-        let known = queues.map { queue in
-            var service = queue.service
-            service.team = queue.team
-            return (queue.id, service)
-        }
-        return Dictionary(known) { first, _ in first }
     }
 
     /// Returns the queues that alert this supervisor when a case needs help.

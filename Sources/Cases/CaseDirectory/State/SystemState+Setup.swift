@@ -9,14 +9,15 @@ extension SystemState {
     package var setupProgress: SetupProgress? {
         guard settings.showsChecklist else { return nil }
         let queues = self.queues
+        let services = [settings.rules.service] + queues.map { rules(of: $0).service }
         return .with { done in
             done.mailbox = mailFacts != nil
             done.signature =
                 !(settings.signature + settings.senderName).isEmpty
                 || queues.contains { !$0.signature.isEmpty }
             done.publicAddress = !settings.deskAddress.isEmpty
-            done.hours = queues.contains { !$0.service.hours.week.isEmpty }
-            done.sla = queues.contains { !$0.service.levels.isEmpty }
+            done.hours = services.contains { !$0.hours.week.isEmpty }
+            done.sla = services.contains { !$0.levels.isEmpty }
             // The account of an API token has no team, and is no teammate.
             done.teammates =
                 principalTable.count { $0.role.isPerson && ($0.isAdmin || !$0.teams.isEmpty) } > 1

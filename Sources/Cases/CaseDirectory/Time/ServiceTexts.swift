@@ -76,17 +76,26 @@ extension OpeningHours {
             }
             closed.insert(day.number)
         }
-        if text.isEmpty, !closed.isEmpty {
-            week = week.map { _ in [Opening(from: 0, to: 1_440)] }
-        }
-        let isAlways = week.allSatisfy(\.isEmpty)
         self.init(
             text: text,
             zone: zone,
-            week: isAlways ? [] : week.map { Day($0) },
+            week: week.allSatisfy(\.isEmpty) ? [] : week.map { Day($0) },
             holidays: closed.sorted(),
-            offsets: isAlways ? [] : Self.offsets(rules, from: now)
+            offsets: Self.offsets(rules, from: now)
         )
+        complete()
+    }
+
+    /// Makes hours, holidays and offsets fit together, since each may be set on its own.
+    mutating func complete() {
+        if week.isEmpty, !holidays.isEmpty {
+            week = Self.weekdays.map { _ in Day([Opening(from: 0, to: 1_440)]) }
+        }
+        if week.isEmpty {
+            offsets = []
+        } else if offsets.isEmpty {
+            offsets = [Offset(from: .zero, ahead: .seconds(0))]
+        }
     }
 
     /// The holidays in the format that `init` parses.
@@ -122,7 +131,7 @@ extension OpeningHours {
         return hour * 60 + minute
     }
 
-    private static func offsets(_ rules: ZoneRules, from now: Timestamp) -> [Offset] {
+    static func offsets(_ rules: ZoneRules, from now: Timestamp) -> [Offset] {
         // Start one year in the past, because service-level deadlines may still be computed for
         // year-old cases.
         var seconds = now.rawValue / 1_000 - 366 * CivilDay.seconds

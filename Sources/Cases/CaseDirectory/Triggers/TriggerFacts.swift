@@ -40,8 +40,7 @@ package struct TriggerFacts: Sendable {
         channel = new.channel
         // An email that staff send is not the customer's word, and the creation does not keep it.
         texts = [new.shownTitle, new.sendsMessage ? "" : ownText ?? new.firstMessage.text]
-        let hours = state.queue(new.queue.id)?.service.hours
-        isOutsideHours = hours.map { $0.nextOpening(from: at) != at } ?? false
+        isOutsideHours = state.rules(of: new.queue.id).service.hours.nextOpening(from: at) != at
     }
 
     /// Returns a normalized URI as a trigger spells it: an address or a number without its scheme.

@@ -682,7 +682,7 @@ field Queue 2 team team string plain
 field Queue 3 display_name displayName string plain
 field Queue 4 addresses addresses string repeated
 field Queue 5 comment_pends commentPends bool optional
-field Queue 6 acknowledges acknowledges bool plain
+field Queue 6 acknowledges acknowledges bool optional
 field Queue 7 signature signature string plain
 field Queue 8 skills skills string repeated
 field Queue 9 offer_time offerTime string plain
@@ -691,7 +691,7 @@ field Queue 11 service_levels serviceLevels string repeated
 field Queue 12 hours hours string plain
 field Queue 13 holidays holidays string repeated
 field Queue 14 zone zone string plain
-field Queue 15 calls_for_help callsForHelp bool plain
+field Queue 15 calls_for_help callsForHelp bool optional
 field Queue 16 absent_time absentTime string plain
 field Queue 20 ai_sends_unseen aiSendsUnseen bool plain
 field Queue 21 remind_after remindAfter string plain
@@ -699,6 +699,7 @@ field Queue 22 reminder reminder string plain
 field Queue 23 silence_after silenceAfter string plain
 field Queue 26 helpers helpers string repeated
 field Queue 170 ai_agent aiAgent bool plain
+field Queue 320 acknowledgement acknowledgement string plain
 field Reply 1 name name string plain
 field Reply 2 text text string plain
 field Reply 3 steps steps MacroSteps plain
@@ -901,6 +902,7 @@ field Customer 8 phones phones string repeated
 field Customer 9 notes notes CustomerNote repeated
 field Customer 10 merges merges CustomerMerge repeated
 field Customer 11 crm_link crmLink string plain
+field Customer 320 profile_name profileName string plain
 field CustomerNote 1 number number uint64 plain
 field CustomerNote 2 text text string plain
 field CustomerNote 3 by by string plain
@@ -1172,6 +1174,8 @@ field PreviewEmailRequest 1 case_id caseId string plain
 field PreviewEmailRequest 2 number number uint64 plain
 field PreviewEmailRequest 3 settings settings NamedValue repeated
 field PreviewEmailRequest 4 queue queue string plain
+field PreviewEmailRequest 320 acknowledgement acknowledgement bool plain
+field PreviewEmailRequest 321 acknowledgement_text acknowledgementText string optional
 field EmailPreview 1 from_name fromName string plain
 field EmailPreview 2 from_address fromAddress string plain
 field EmailPreview 3 to_name toName string plain
@@ -1254,6 +1258,7 @@ field DeskResponse 132 suggested_customer suggestedCustomer Customer optional
 field DeskResponse 150 fields fields CustomField repeated
 field DeskResponse 180 aids aids WritingAids optional
 field DeskResponse 210 views views CountedView repeated
+field DeskResponse 320 has_targets hasTargets bool plain
 field WritingAids 1 has_articles hasArticles bool plain
 field WritingAids 2 has_language_model hasLanguageModel bool plain
 field QueueCount 1 queue queue string plain

@@ -94,6 +94,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var noReply: NoReplyWait?
         internal var isForged: Bool
         internal var isUnanswered: Bool
+        internal var standInDueAt: Timestamp?
         internal var dueAt: Timestamp?
         internal var closedAt: Timestamp?
         internal var archivedAt: Timestamp?
@@ -181,6 +182,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             noReply: NoReplyWait? = nil,
             isForged: Bool = false,
             isUnanswered: Bool = false,
+            standInDueAt: Timestamp? = nil,
             dueAt: Timestamp? = nil,
             closedAt: Timestamp? = nil,
             archivedAt: Timestamp? = nil,
@@ -267,6 +269,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.noReply = noReply
             self.isForged = isForged
             self.isUnanswered = isUnanswered
+            self.standInDueAt = standInDueAt
             self.dueAt = dueAt
             self.closedAt = closedAt
             self.archivedAt = archivedAt
@@ -326,6 +329,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(140, self.merge)
             writer.optional(105, self.calls)
             writer.optional(100, self.ringsUntil)
+            writer.optional(97, self.standInDueAt)
             writer.optional(95, self.chat)
             writer.optional(90, self.visitor)
             writer.plain(82, self.suspendedSize)
@@ -479,6 +483,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.suspendedSize = try reader.plain(82)
             self.visitor = try reader.optional(90)
             self.chat = try reader.optional(95)
+            self.standInDueAt = try reader.optional(97)
             self.ringsUntil = try reader.optional(100)
             self.calls = try reader.optional(105)
             self.merge = try reader.optional(140)
@@ -531,6 +536,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.noReply == right.noReply else { return false }
             guard left.isForged == right.isForged else { return false }
             guard left.isUnanswered == right.isUnanswered else { return false }
+            guard left.standInDueAt == right.standInDueAt else { return false }
             guard left.dueAt == right.dueAt else { return false }
             guard left.closedAt == right.closedAt else { return false }
             guard left.archivedAt == right.archivedAt else { return false }
@@ -787,6 +793,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var isUnanswered: Bool {
         get { box.value.isUnanswered }
         _modify { Box.makeUnique(&box); yield &box.value.isUnanswered }
+    }
+    /// Sorts a waiting case that has no SLA deadline among those that have one. Never shown.
+    package var standInDueAt: Timestamp? {
+        get { box.value.standInDueAt }
+        _modify { Box.makeUnique(&box); yield &box.value.standInDueAt }
     }
     /// The time at which the coordinator must next act on the case.
     package var dueAt: Timestamp? {
@@ -1073,6 +1084,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         noReply: NoReplyWait? = nil,
         isForged: Bool = false,
         isUnanswered: Bool = false,
+        standInDueAt: Timestamp? = nil,
         dueAt: Timestamp? = nil,
         closedAt: Timestamp? = nil,
         archivedAt: Timestamp? = nil,
@@ -1120,7 +1132,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, number: number, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, number: number, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2361,6 +2373,9 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
     package var team: TeamID?
     /// If true, a case stays open after its owner's reply instead of becoming pending.
     package var keepsOpen: Bool
+    /// For a queue without `levels`, those of other cases in the same lists. They promise nothing,
+    /// and only give its cases their place: see `CaseRecord.stand_in_due_at`.
+    package var standInLevels: [ServiceLevel]
 
     package init(
         levels: [ServiceLevel] = [],
@@ -2368,7 +2383,8 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
         callsForHelp: Bool = false,
         noReply: NoReplyRule = NoReplyRule(),
         team: TeamID? = nil,
-        keepsOpen: Bool = false
+        keepsOpen: Bool = false,
+        standInLevels: [ServiceLevel] = []
     ) {
         self.levels = levels
         self.hours = hours
@@ -2376,9 +2392,11 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
         self.noReply = noReply
         self.team = team
         self.keepsOpen = keepsOpen
+        self.standInLevels = standInLevels
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(320, self.standInLevels)
         writer.plain(65, self.keepsOpen)
         writer.optional(5, self.team)
         writer.plain(4, self.noReply)
@@ -2394,6 +2412,7 @@ package struct QueueService: Hashable, Sendable, ProtoMessage {
         self.noReply = try reader.plain(4)
         self.team = try reader.optional(5)
         self.keepsOpen = try reader.plain(65)
+        self.standInLevels = try reader.repeated(320)
     }
 }
 
@@ -2410,7 +2429,7 @@ package struct NoReplyRule: Hashable, Sendable, ProtoMessage {
     package var endsAfter: TimeSpan
 
     package init(
-        remindsAfter: TimeSpan? = .days(3),
+        remindsAfter: TimeSpan? = nil,
         reminder: String = "",
         endsAfter: TimeSpan = .days(7)
     ) {

@@ -53,7 +53,7 @@ struct Sidebar: Sendable {
         for counted in page.views { counts[DeskView(counted.view)] = counted.count }
         let all = page.queues?.queues ?? []
         queues = all.filter { counts[.queue($0.name)] != nil }
-        hasSLA = all.contains { !$0.serviceLevels.isEmpty }
+        hasSLA = page.hasTargets
     }
 }
 

@@ -747,9 +747,10 @@ extension Queue: JSONConvertible {
             "calls_for_help": callsForHelp,
             "helpers": helpers,
             "absent_time": absentTime,
-            "remind_after": remindAfter,
+            "remind_after": JSONValue.optional(remindAfter),
             "reminder": JSONValue.optional(reminder),
-            "silence_after": silenceAfter
+            "silence_after": JSONValue.optional(silenceAfter),
+            "acknowledgement": JSONValue.optional(acknowledgement)
         ]
     }
 }

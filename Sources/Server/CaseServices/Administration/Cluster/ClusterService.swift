@@ -242,19 +242,13 @@ package struct ClusterService: Sendable {
     ) throws(WireError) -> SystemCommand {
         for pair in pairs {
             guard !pair.name.isEmpty else { throw WireError.invalid("name", "is required") }
-            if pair.name == "zone" { try checkZone(pair.value) }
             if pair.name == "language", !pair.value.isEmpty, Language.named(pair.value) == nil {
                 let codes = Language.all.map(\.code).joined(separator: ", ")
                 throw WireError.invalid("language", "takes one of \(codes)")
             }
         }
-        return .setSettings(try context.sealingSecrets(in: pairs, by: actor))
-    }
-
-    private func checkZone(_ name: String) throws(WireError) {
-        guard name.isEmpty || ZoneFiles.rules(named: name) != nil else {
-            throw WireError.invalid("zone", "this node's zone database does not have it")
-        }
+        let checked = try ServiceRules.checked(pairs, now: context.clock.now()) { $0.rawValue }
+        return .setSettings(try context.sealingSecrets(in: checked, by: actor))
     }
 
     @Sendable

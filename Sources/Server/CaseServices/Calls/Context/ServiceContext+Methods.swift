@@ -33,7 +33,16 @@ extension ServiceContext {
                     // A scope stores a hash of the request, against which a secret can be guessed.
                     scope: change.command.setsSecret ? nil : scope,
                     condition: change.condition ?? request.condition
-                ) { reply.answer($0, change.answer) }
+                ) { [self] result in
+                    guard change.command.setsRules, case .success = result else {
+                        return reply.answer(result, change.answer)
+                    }
+                    // The caller's next case must get the new rules.
+                    Task { [self] in
+                        await ServiceRules.notifyAll(self)
+                        reply.answer(result, change.answer)
+                    }
+                }
             }
         }
     }

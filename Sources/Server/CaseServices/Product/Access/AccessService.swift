@@ -87,9 +87,10 @@ struct AccessService: Sendable {
         var settings = [NamedValue("centre-name", try named(request.company, "company"))]
         if !request.language.isEmpty { settings.append(NamedValue("language", request.language)) }
         if state.settings.zone == ClusterSettings().zone, !request.zone.isEmpty,
-            ZoneFiles.rules(named: request.zone) != nil
+            let zone = ZoneFiles.rules(named: request.zone)
         {
             settings.append(NamedValue("zone", request.zone))
+            settings.append(QueueRules.offsets(of: zone, now: context.clock.now()))
         }
         let id = PrincipalID(Principal.suggestedName(forEmail: request.email, displayName: title))
         return FirstAccount(

@@ -71,6 +71,7 @@ struct DeskService: Sendable {
         }
         let all = try DirectoryService.Page(after: "", size: UInt32(DirectoryService.pageSizeMax))
         page.queues = all.items(WorkQueue.self, of: state, into: \.queues)
+        page.hasTargets = state.queues.contains { !state.rules(of: $0).service.levels.isEmpty }
         if request.principals {
             page.principals = directory.principals(state, all, isManager: isSupervisor)
         }

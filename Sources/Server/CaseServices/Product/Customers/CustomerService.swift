@@ -130,7 +130,8 @@ extension Customer {
         phones = contacts.filter { $0.hasPrefix("tel:") }.map { String($0.dropFirst(4)) }
         defer { crmLink = CRMLink(state.settings.crmLink)?.url(of: self) ?? "" }
         guard let profile = known.profile else { return }
-        if !profile.details.name.isEmpty { name = profile.details.name }
+        profileName = profile.details.name
+        if !profileName.isEmpty { name = profileName }
         (version, company, language) = (
             profile.version, profile.details.company, profile.details.language
         )

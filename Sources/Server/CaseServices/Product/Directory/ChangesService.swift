@@ -205,6 +205,11 @@ extension SystemRecord {
                 "automatic": article.isAutomatic ? "true" : "",
                 "question_count": article.questions.isEmpty ? "" : "\(article.questions.count)",
             ].filter { !$0.value.isEmpty }
+        case .queue(let queue):
+            // Reflection can't tell a rule that is turned off from one that is the company's.
+            queue.message.values.merging(
+                queue.overrides.rules.map { ($0.field, queue.overrides[$0]) }
+            ) { $1 }
         case .view(let record): record.view.values
         case .reply(let reply):
             reply.message.values.merging(reply.steps?.values ?? [:]) { $1 }

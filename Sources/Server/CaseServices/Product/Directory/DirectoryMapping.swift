@@ -96,33 +96,21 @@ extension MailProviderRecord: PublishedItem {
 }
 
 extension Queue {
-    /// The `remind_after` value that turns reminders off.
-    static let never = "never"
-
     init(_ queue: WorkQueue) {
         self.init()
         name = queue.id.rawValue
         team = queue.team.rawValue
         displayName = queue.title
         addresses = queue.recipients
-        commentPends = !queue.service.keepsOpen
-        acknowledges = queue.acknowledges
+        commentPends = !queue.keepsOpen
         signature = queue.signature
         skills = queue.requiredSkills
         offerTime = "\(queue.offerTime)"
         aiAgent = queue.hasAssistant
         aiFirst = queue.isAIFirst
         aiSendsUnseen = queue.aiSendsUnseen
-        serviceLevels = queue.service.levels.map(\.text)
-        hours = queue.service.hours.text
-        holidays = queue.service.hours.holidayTexts
-        zone = queue.service.hours.zone
-        callsForHelp = queue.service.callsForHelp
         absentTime = "\(queue.absentTime)"
-        let noReply = queue.service.noReply
-        remindAfter = noReply.remindsAfter.map { "\($0)" } ?? Self.never
-        reminder = noReply.reminder
-        silenceAfter = "\(noReply.endsAfter)"
+        for rule in queue.overrides.rules { self[rule] = queue.overrides[rule] }
         helpers = queue.helpers.map(\.rawValue)
     }
 }

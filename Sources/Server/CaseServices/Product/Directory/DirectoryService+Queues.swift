@@ -40,9 +40,9 @@ extension DirectoryService {
                 aiSendsUnseen: found.aiSendsUnseen,
                 isAIFirst: found.aiFirst,
                 offerTime: offerTime,
-                acknowledges: found.acknowledges,
+                keepsOpen: found.commentPends == false,
                 signature: found.signature,
-                service: try service(found),
+                overrides: try overrides(of: found),
                 absentTime: absentTime,
                 helpers: found.helpers.map { PrincipalID($0) },
                 hasAssistant: found.aiAgent
@@ -50,79 +50,14 @@ extension DirectoryService {
         )
     }
 
-    /// Parses a queue's service levels and opening hours. The result includes a copy of the time
-    /// zone's UTC offsets.
-    private func service(_ queue: Queue) throws(WireError) -> QueueService {
-        var levels: [ServiceLevel] = []
-        for (position, text) in queue.serviceLevels.enumerated() {
-            let field = "queue.service_levels[\(position)]"
-            guard let level = ServiceLevel(text) else {
-                let reason = """
-                    takes first-answer, next-answer or solution and a time, such as \
-                    'urgent first-answer 30m'
-                    """
-                throw WireError.invalid(field, reason)
-            }
-            guard
-                !levels.contains(where: {
-                    ($0.target, $0.priority) == (level.target, level.priority)
-                })
-            else { throw WireError.invalid(field, "is given twice") }
-            levels.append(level)
+    private func overrides(of queue: Queue) throws(WireError) -> RuleOverrides {
+        let given = QueueRule.allCases.map { NamedValue($0.rawValue, queue[$0]) }
+        let pairs = try ServiceRules.checked(given, now: context.clock.now()) {
+            "queue.\($0.field)"
         }
-        // Store the zone explicitly, so that a later change of the cluster's zone does not move
-        // deadlines.
-        let hasTimes = !queue.hours.isEmpty || !queue.holidays.isEmpty
-        let zone =
-            hasTimes && queue.zone.isEmpty
-            ? context.system.machine.state.settings.zone : queue.zone
-        let rules = ZoneFiles.rules(named: zone)
-        guard rules != nil || zone.isEmpty else {
-            throw WireError.invalid(
-                "queue.zone",
-                "this node's zone database does not have it: write it as Europe/Stockholm"
-            )
-        }
-        let noReply = try noReply(queue)
         do throws(SystemRefusal) {
-            let hours = try OpeningHours(
-                queue.hours,
-                holidays: queue.holidays,
-                zone: zone,
-                rules ?? .utc,
-                now: context.clock.now()
-            )
-            return QueueService(
-                levels: levels,
-                hours: hours,
-                callsForHelp: queue.callsForHelp,
-                noReply: noReply,
-                keepsOpen: queue.commentPends == false
-            )
+            return try RuleOverrides(pairs)
         } catch { throw WireError(error) }
-    }
-
-    /// Parses a queue's rule for customers who do not reply.
-    private func noReply(_ queue: Queue) throws(WireError) -> NoReplyRule {
-        let usual = NoReplyRule()
-        func time(_ text: String, _ field: String) throws(WireError) -> TimeSpan {
-            guard let time = TimeSpan(text) else {
-                throw WireError.invalid(field, "must be like 3d or 12h")
-            }
-            return time
-        }
-        var remindsAfter = usual.remindsAfter
-        if queue.remindAfter == Queue.never {
-            remindsAfter = nil
-        } else if !queue.remindAfter.isEmpty {
-            remindsAfter = try time(queue.remindAfter, "queue.remind_after")
-        }
-        let endsAfter = queue.silenceAfter.isEmpty ? "\(usual.endsAfter)" : queue.silenceAfter
-        return NoReplyRule(
-            remindsAfter: remindsAfter,
-            reminder: queue.reminder,
-            endsAfter: try time(endsAfter, "queue.silence_after")
-        )
     }
 
     /// How long a queue stays closed to new cases if its removal is never completed.
@@ -152,9 +87,10 @@ extension DirectoryService {
     /// removed.
     func notifyShards(of queue: WorkQueue, before: WorkQueue?) async {
         if before == nil { await reopen(queue.id) }
-        if before?.service != queue.service || before?.team != queue.team {
-            await ServiceRules.notifyAll(context)
-        }
+        let isSame =
+            before?.overrides == queue.overrides && before?.keepsOpen == queue.keepsOpen
+            && before?.team == queue.team
+        if !isSame { await ServiceRules.notifyAll(context) }
     }
 
     /// Closes the queue to new cases in all shards. Then removes it if it has no active cases, or

@@ -31,7 +31,7 @@ final class ChatOutlooks: Sendable {
         let context = assignments.context
         let (state, now) = (context.system.machine.state, context.clock.now())
         guard let queue = state.queue(id) else { return ChatOutlook() }
-        let opening = queue.service.hours.nextOpening(from: now)
+        let opening = state.rules(of: queue).service.hours.nextOpening(from: now)
         guard opening == now else { return ChatOutlook(opensAt: opening) }
         return ChatOutlook(repliesNow: await board()?.hasCapacity(forChatIn: queue, state) == true)
     }

@@ -188,7 +188,8 @@ package struct OverdueCases: Sendable {
             !owner.typedOn.contains(record.id)
         else { return false }
         let since = max(waitsSince, ownedSince, owner.since)
-        return queue.service.hours.time(from: since, to: now) >= queue.absentTime
+        let hours = directory.rules(of: queue).service.hours
+        return hours.time(from: since, to: now) >= queue.absentTime
     }
 }
 

@@ -1,5 +1,8 @@
+import CaseAPI
+import CaseDirectory
 import CaseModel
 import CaseRuntime
+import Primitives
 import ShardRuntime
 
 /// Copies each queue's team and service levels to the shards that this node leads. Shards need
@@ -68,5 +71,49 @@ struct ServiceRules: Sendable {
                 }
             }
         }
+    }
+}
+
+extension ServiceRules {
+    /// Makes the checks of rules that a replica can't make, and adds its UTC offsets to a zone.
+    /// Other settings pass as they are. `field` names a rule in an error.
+    static func checked(
+        _ pairs: [NamedValue],
+        now: Timestamp,
+        field: (QueueRule) -> String
+    ) throws(WireError) -> [NamedValue] {
+        var checked: [NamedValue] = []
+        for pair in pairs {
+            checked.append(pair)
+            guard pair.name != QueueRules.offsetsName else {
+                throw WireError(SystemRefusal.notFound(field: "setting", id: pair.name))
+            }
+            guard let rule = QueueRule(rawValue: pair.name), !pair.value.isEmpty else { continue }
+            if rule == .zone {
+                guard let zone = ZoneFiles.rules(named: pair.value) else {
+                    throw WireError.invalid(
+                        field(rule),
+                        "this node's zone database does not have it: write it as Europe/Stockholm"
+                    )
+                }
+                checked.append(QueueRules.offsets(of: zone, now: now))
+            } else if rule == .acknowledgementText {
+                let reply = SavedReply.with { $0.text = pair.value }
+                guard let unknown = reply.unknownPlaceholder else { continue }
+                throw WireError.invalid(
+                    field(rule),
+                    "has the unknown placeholder \(unknown): use {first_name}, {customer} or {agent}"
+                )
+            }
+        }
+        return checked
+    }
+}
+
+extension SystemCommand {
+    /// True if the command sets one of the company's rules, of which the shards have a copy.
+    var setsRules: Bool {
+        guard case .setSettings(let pairs) = self else { return false }
+        return pairs.contains { QueueRule(rawValue: $0.name) != nil }
     }
 }
