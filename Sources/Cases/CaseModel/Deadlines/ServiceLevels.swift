@@ -51,6 +51,9 @@ extension CaseRecord {
         return min(answer, slaDueAt(.solution) ?? answer)
     }
 
+    /// The time by which work lists sort the case. Nil if it has no deadline, and nobody waits.
+    package var rankedAt: Timestamp? { slaDueAt ?? standInDueAt }
+
     /// Advances the service-level deadline for `goal` by one stage: first to near, then to missed.
     mutating func mark(_ goal: ServiceGoal) {
         guard let stage = clock(goal)?.nextStage else { return }
@@ -71,6 +74,7 @@ extension CaseRecord {
     /// Recomputes the service-level clocks. New service levels and opening hours take effect at a
     /// case's next change.
     mutating func setClocks(_ service: QueueService?, at: Timestamp) {
+        standInDueAt = nil
         // Service-level deadlines are not updated while the case is deleted.
         guard status != .deleted else { return }
         let service = isSample ? .ofSamples : service
@@ -95,6 +99,23 @@ extension CaseRecord {
             before: solutionClock,
             at: at
         )
+        if slaDueAt == nil { standInDueAt = standIn(for: answer, service) }
+    }
+
+    /// Returns the deadline that the case would have with the targets of the cases around it, so
+    /// that it sorts among them by its wait.
+    private func standIn(for answer: SLATarget, _ service: QueueService?) -> Timestamp? {
+        let isUnattended = stage == .unassigned || stage == .offered || stage == .toAnswer
+        guard let since = waitsSince ?? (isUnattended ? queuedAt : nil) else { return nil }
+        if var others = service, !(others.levels.isEmpty && others.standInLevels.isEmpty) {
+            if others.levels.isEmpty { others.levels = others.standInLevels }
+            for target in [answer, .firstAnswer, .nextAnswer, .solution] {
+                guard let time = others.time(for: target, priority) else { continue }
+                return others.hours.adding(time, to: since)
+            }
+        }
+        // Without any target to go by, each step of priority is worth a day of waiting.
+        return since + .days(Int64(Priority.normal.rawValue) - Int64(priority.rawValue))
     }
 
     private func clock(

@@ -29,7 +29,7 @@ extension CaseSortKey: Comparable {
             stage == .done
             ? [first, -record.updatedAt.rawValue, -id]
             : [
-                first + (record.priority == .urgent ? 0 : 1), record.slaDueAt?.rawValue ?? .max,
+                first + (record.priority == .urgent ? 0 : 1), record.rankedAt?.rawValue ?? .max,
                 -Int64(record.priority.rawValue), id,
             ]
     }

@@ -257,7 +257,7 @@ struct CaseSelection {
     }
 
     /// The first two sort terms of a live stage, spelled as in the index `cases_by_urgency`.
-    private static let urgency = "priority <> 4, ifnull(promised_at, \(Int64.max))"
+    private static let urgency = "priority <> 4, ifnull(ranked_at, \(Int64.max))"
 
     var isOfStage: Bool { if case .stage = part { true } else { false } }
 

@@ -29,6 +29,7 @@ enum ShardSchema {
         closed_at INTEGER,
         shared INTEGER NOT NULL,
         promised_at INTEGER,
+        ranked_at INTEGER,
         words TEXT NOT NULL,
         record BLOB NOT NULL
         """
@@ -200,7 +201,7 @@ enum ShardSchema {
         CREATE INDEX uploads_unattached ON uploads (file) WHERE attached = 0;
         -- Without this index, each page of a work list would sort all live cases.
         CREATE INDEX cases_by_urgency ON cases (
-            status, priority <> 4, ifnull(promised_at, 9223372036854775807), priority DESC, id,
+            status, priority <> 4, ifnull(ranked_at, 9223372036854775807), priority DESC, id,
             queue, team, owner, shared, channel
         ) WHERE status BETWEEN 1 AND 6;
         -- Without these, a list with a rare filter would scan all cases. No index of cases holds

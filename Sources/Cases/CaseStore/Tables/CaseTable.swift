@@ -56,6 +56,7 @@ private struct CaseColumn: Sendable {
         CaseColumn(name: "closed_at", isSteady: true) { .integer($0.record.closedAt?.rawValue) },
         CaseColumn(name: "shared") { .integer($0.record.isShared ? 1 : 0) },
         CaseColumn(name: "promised_at") { .integer($0.record.slaDueAt?.rawValue) },
+        CaseColumn(name: "ranked_at") { .integer($0.record.rankedAt?.rawValue) },
         CaseColumn(name: "words", isSteady: true) {
             .words(title: $0.record.title, $0.record.requester)
         },

@@ -113,7 +113,9 @@ import Testing
             if (left.priority == .urgent) != (right.priority == .urgent) {
                 return left.priority == .urgent
             }
-            if left.slaDueAt != right.slaDueAt { return precedes(left, right, .due) }
+            if left.rankedAt != right.rankedAt {
+                return (left.rankedAt ?? .distantFuture) < (right.rankedAt ?? .distantFuture)
+            }
             return (right.priority.rawValue, left.id) < (left.priority.rawValue, right.id)
         case .liveFirst:
             guard let one = left.closedAt, let other = right.closedAt else {
