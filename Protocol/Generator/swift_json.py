@@ -80,7 +80,7 @@ KEYS = {
     "Principal": "name role presence? takes_cases display_name? teams queues addresses phones maximum? skills admin email? email_notifications? language?",
     "InviteResponse": "emailed obstacle? secret? link? expires_at",
     "Team": "name display_name?",
-    "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills offer_time ai_agent ai_first ai_sends_unseen
+    "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills chats_only offer_time ai_agent ai_first ai_sends_unseen
         service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after? reminder? silence_after? acknowledgement?""",
     "Token": "id=token_id principal kind created_at expires_at revoked name?",
     "Webhook": "name url account=principal? events text_only paused problem? secret_renewed_at",

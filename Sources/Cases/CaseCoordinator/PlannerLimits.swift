@@ -4,6 +4,9 @@ package enum PlannerLimits {
     /// The part of an agent's maximum that only live chats may fill, in a team with a widget.
     /// Otherwise a backlog of email would leave no capacity for a visitor.
     static let casesKeptForChats = 2
+    /// The number of unaccepted cases at which an agent is given only chats that ring. Otherwise the
+    /// first agent of the morning would get all the email of the night.
+    static let unacceptedMax = 3
     /// The maximum tick interval in milliseconds. Work must start within 1 s of being due, and ten
     /// ticks per second allow up to ten attempts in that time.
     package static let tickMillisecondsMax: Int64 = 100

@@ -27,7 +27,8 @@ struct DispatchView {
             isRinging: record.isRinging,
             escalationTarget: record.escalation?.target,
             declinedBy: record.declinedBy,
-            ringsUntil: record.ringsUntil
+            ringsUntil: record.ringsUntil,
+            isChat: record.isLiveChat || record.isExternalChat
         )
         cases[item.id] = [.new, .escalated, .assigned, .open].contains(item.status) ? item : nil
         item.declinedBy = audit.action == .decline ? audit.before?.owner : nil

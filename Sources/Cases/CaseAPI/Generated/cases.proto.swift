@@ -172,9 +172,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public enum Action: Hashable, Sendable {
         /// Reply to the customer.
         ///
-        /// If the case waits in a queue, you become its owner, even above your case limit. The owner's
-        /// reply sets the case to pending, unless the queue or the reply says to keep it open. The email
-        /// also goes to everyone on the customer's Cc list.
+        /// If no person has accepted the case, you become its owner, even above your case limit. A reply
+        /// sets the case to pending, unless the queue or the reply says to keep it open. The email also
+        /// goes to everyone on the customer's Cc list.
         case comment(TextAction)
         /// Reply to the customer at a later time.
         ///
@@ -211,7 +211,8 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case decline(ReasonAction)
         /// Assign a case to yourself and start work on it.
         ///
-        /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
+        /// A case can be taken from its queue, from an AI agent, or from a colleague who has not accepted
+        /// it or is offline.
         case assignToMe(TakeAction)
         /// Escalate a case to a queue, a team or a supervisor.
         case escalate(EscalateAction)
@@ -219,7 +220,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         ///
         /// `take-back` can undo the transfer within ten minutes, unless work on the case has begun.
         case transferToQueue(QueueAction)
-        /// Transfer your case to another agent.
+        /// Transfer a case to another agent.
         case transferToAgent(AgentAction)
         /// As a supervisor, assign a case to any agent, even above their case limit.
         case reassign(AgentAction)
@@ -238,7 +239,8 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case resume(EmptyAction)
         /// Resolve a case; the customer can object during the reopen window.
         ///
-        /// If the case waits in a queue, you become its owner, even above your case limit.
+        /// Without a message nothing is sent. If no person has accepted the case, you become its owner,
+        /// even above your case limit.
         case proposeSolution(SolutionAction)
         /// As the customer, accept the solution; the case closes.
         ///
@@ -246,14 +248,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case acceptSolution(TextAction)
         /// As the customer, reject the solution; the case opens again.
         case rejectSolution(ReasonAction)
-        /// Resolve a case whose last message needs no reply, such as a thank-you.
-        ///
-        /// This works if the customer wrote after a solution and staff have not replied since, and on a
-        /// follow-up case without a reply. Nothing is sent. The reopen window starts again.
-        case thanks(EmptyAction)
         /// Mark the customer's comment on an accepted solution as read.
         case markRead(EmptyAction)
-        /// Reopen a resolved case.
+        /// Reopen a resolved case; it returns to its owner.
         case reopen(ReasonAction)
         /// Close a case. Staff must give close notes; customers need none.
         case close(TextAction)
@@ -371,7 +368,6 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .proposeSolution(let value): writer.put(21, value)
             case .acceptSolution(let value): writer.put(22, value)
             case .rejectSolution(let value): writer.put(23, value)
-            case .thanks(let value): writer.put(44, value)
             case .markRead(let value): writer.put(46, value)
             case .reopen(let value): writer.put(24, value)
             case .close(let value): writer.put(25, value)
@@ -436,7 +432,6 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 21: self.action = .proposeSolution(try reader.take())
             case 22: self.action = .acceptSolution(try reader.take())
             case 23: self.action = .rejectSolution(try reader.take())
-            case 44: self.action = .thanks(try reader.take())
             case 46: self.action = .markRead(try reader.take())
             case 24: self.action = .reopen(try reader.take())
             case 25: self.action = .close(try reader.take())
@@ -457,7 +452,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 51: self.action = .review(try reader.take())
             default: break
             }
-            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 44, 46, 47, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59])
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 46, 47, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59])
             self.bcc = try reader.repeated(60)
             self.keepOpen = try reader.plain(65)
             self.articles = try reader.known(190)
@@ -545,7 +540,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 44: "thanks", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The 13-character case ID. Required.
     public var caseID: CaseID? {
@@ -799,8 +794,7 @@ public struct UndoMergeAction: Hashable, Sendable, CallMessage {
 
 /// The arguments for taking a case.
 public struct TakeAction: Hashable, Sendable, CallMessage {
-    /// The current owner to take the case from: an AI agent or an unavailable person. Empty for a case
-    /// that waits in a queue.
+    /// The unavailable owner to take the case from. Needed only if a person has accepted the case.
     public var from: String = ""
 
     public init() {}

@@ -67,6 +67,10 @@ public enum Obstacle: UInt8, ProtoEnumeration {
     case declined = 6
     /// The available agents keep their remaining capacity for live chats.
     case keptForChat = 7
+    /// Every agent who could take the cases has three that they have not accepted.
+    case unaccepted = 8
+    /// The queue assigns only chats automatically.
+    case chatsOnly = 9
 
     public var label: String {
         switch self {
@@ -77,6 +81,8 @@ public enum Obstacle: UInt8, ProtoEnumeration {
         case .offers: "offers"
         case .declined: "declined"
         case .keptForChat: "kept-for-chat"
+        case .unaccepted: "unaccepted"
+        case .chatsOnly: "chats-only"
         }
     }
 }
@@ -919,11 +925,13 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var silenceAfter: String = ""
         internal var helpers: [String] = []
         internal var aiAgent: Bool = false
+        internal var chatsOnly: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(320, self.acknowledgement)
+            writer.plain(310, self.chatsOnly)
             writer.plain(170, self.aiAgent)
             writer.repeated(26, self.helpers)
             writer.plain(23, self.silenceAfter)
@@ -971,6 +979,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.silenceAfter = try reader.plain(23)
             self.helpers = try reader.repeated(26)
             self.aiAgent = try reader.plain(170)
+            self.chatsOnly = try reader.plain(310)
             self.acknowledgement = try reader.plain(320)
         }
     }
@@ -997,7 +1006,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.addresses }
         _modify { Box.makeUnique(&box); yield &box.value.addresses }
     }
-    /// If true, a case changes to the status pending (waiting for the customer) when its owner adds a
+    /// If true, a case changes to the status pending (waiting for the customer) when an agent adds a
     /// public comment. Unset in a request means true.
     public var commentPends: Bool? {
         get { box.value.commentPends }
@@ -1119,6 +1128,11 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.aiAgent }
         _modify { Box.makeUnique(&box); yield &box.value.aiAgent }
     }
+    /// If true, only chats are assigned automatically. Agents take all other cases themselves.
+    public var chatsOnly: Bool {
+        get { box.value.chatsOnly }
+        _modify { Box.makeUnique(&box); yield &box.value.chatsOnly }
+    }
 
     public init(
     ) {
@@ -1131,7 +1145,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent", 310: "chats_only"] }
 }
 
 /// A text that staff send often. With steps, it is a macro.

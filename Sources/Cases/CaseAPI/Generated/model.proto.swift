@@ -1102,7 +1102,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var draft: Draft?
         internal var isOutline: Bool = false
         internal var noAnswer: Bool = false
-        internal var messageIsOptional: Bool = false
+        internal var isRejected: Bool = false
         internal var senders: [Sender] = []
         internal var review: Review?
         internal var stage: WorkStage?
@@ -1122,6 +1122,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(330, self.number)
+            writer.plain(310, self.isRejected)
             writer.repeated(240, self.mentions)
             writer.optional(150, self.scheduledReply)
             writer.plain(140, self.isMerged)
@@ -1137,7 +1138,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.optional(56, self.review)
             writer.repeated(55, self.senders)
             writer.repeated(54, self.helpCalls)
-            writer.plain(53, self.messageIsOptional)
             writer.plain(50, self.noAnswer)
             writer.plain(46, self.unread)
             writer.plain(45, self.noWay)
@@ -1225,7 +1225,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.noWay = try reader.plain(45)
             self.unread = try reader.plain(46)
             self.noAnswer = try reader.plain(50)
-            self.messageIsOptional = try reader.plain(53)
             self.helpCalls = try reader.repeated(54)
             self.senders = try reader.allKnown(55)
             self.review = try reader.optional(56)
@@ -1241,6 +1240,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isMerged = try reader.plain(140)
             self.scheduledReply = try reader.optional(150)
             self.mentions = try reader.repeated(240)
+            self.isRejected = try reader.plain(310)
             self.number = try reader.plain(330)
         }
     }
@@ -1484,12 +1484,10 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.noAnswer }
         _modify { Box.makeUnique(&box); yield &box.value.noAnswer }
     }
-    /// True if an agent may resolve the case without writing a message. This requires that the
-    /// customer has already had a reply or has phoned, and that their last message did not reject a
-    /// solution. Staff only.
-    public var messageIsOptional: Bool {
-        get { box.value.messageIsOptional }
-        _modify { Box.makeUnique(&box); yield &box.value.messageIsOptional }
+    /// True if the customer's last message rejected the solution. Staff only.
+    public var isRejected: Bool {
+        get { box.value.isRejected }
+        _modify { Box.makeUnique(&box); yield &box.value.isRejected }
     }
     /// The mail addresses to which staff gave a role on this case, such as customer or participant.
     /// Staff only.
@@ -1578,7 +1576,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 53: "message_is_optional", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {

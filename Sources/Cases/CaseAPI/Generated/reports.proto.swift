@@ -348,7 +348,8 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.pending }
         _modify { Box.makeUnique(&box); yield &box.value.pending }
     }
-    /// The number of cases in which a customer's message was only a thank-you.
+    /// The number of cases that were resolved without a reply because they needed none, such as a
+    /// thank-you or a notice.
     public var thanks: UInt64 {
         get { box.value.thanks }
         _modify { Box.makeUnique(&box); yield &box.value.thanks }

@@ -74,15 +74,18 @@ struct DispatchLane: Hashable, Comparable, Sendable {
     private let need: Need
     /// True for live chats, which may use an agent's whole capacity.
     let isChat: Bool
+    /// True for all chats, also those of other systems and those whose time to ring is over.
+    let hasChats: Bool
 
     /// Creates the lane in which a new chat would wait.
     init(chatIn queue: WorkQueue) {
         (self.queue, team) = (TextKey(queue.id.rawValue), TextKey(queue.team.rawValue))
-        (need, isChat) = (.anybody, true)
+        (need, isChat, hasChats) = (.anybody, true, true)
     }
 
     init(_ item: DispatchCase) {
         isChat = item.ringsUntil != nil
+        hasChats = item.isChat || item.ringsUntil != nil
         queue = TextKey(item.queue.rawValue)
         // A case that was returned because its AI agent stopped responding must go to a human.
         let isForPeople = item.returnedFrom == .aiAgent
@@ -96,8 +99,15 @@ struct DispatchLane: Hashable, Comparable, Sendable {
     }
 
     static func < (left: DispatchLane, right: DispatchLane) -> Bool {
-        (left.queue, left.team, left.isChat ? 1 : 0, left.need.rawValue)
-            < (right.queue, right.team, right.isChat ? 1 : 0, right.need.rawValue)
+        (left.queue, left.team, left.kind, left.need.rawValue)
+            < (right.queue, right.team, right.kind, right.need.rawValue)
+    }
+
+    private var kind: UInt8 { isChat ? 2 : hasChats ? 1 : 0 }
+
+    /// True if the queue leaves these cases for agents to take themselves.
+    func isManual(_ state: SystemState) -> Bool {
+        !hasChats && state.queue(QueueID(queue.text))?.assignsChatsOnly == true
     }
 
     /// The load up to which the agent is given this lane's cases.
@@ -145,12 +155,14 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         isAvailable: (PrincipalID) -> Bool,
         load: (PrincipalID) -> Int,
         hasOffer: (PrincipalID) -> Bool,
+        mustAccept: (PrincipalID) -> Bool,
         hasDeclinedAll: (PrincipalID) -> Bool
     ) -> Obstacle? {
         let team = owners.filter { entry in
             state.agentFacts(entry.id).map(isFor) ?? false
         }
         guard !team.isEmpty else { return .nobody }
+        guard !isManual(state) else { return .chatsOnly }
         let skilled = team.filter { hasSkills($0.skills, state) }
         guard !skilled.isEmpty else { return .skills }
         let present = skilled.filter { isAvailable($0.id) }
@@ -161,6 +173,8 @@ struct DispatchLane: Hashable, Comparable, Sendable {
         guard !free.isEmpty else { return .keptForChat }
         let idle = free.filter { !hasOffer($0.id) }
         guard !idle.isEmpty else { return .offers }
-        return idle.allSatisfy { hasDeclinedAll($0.id) } ? .declined : nil
+        let ready = idle.filter { isChat || !mustAccept($0.id) }
+        guard !ready.isEmpty else { return .unaccepted }
+        return ready.allSatisfy { hasDeclinedAll($0.id) } ? .declined : nil
     }
 }

@@ -36,7 +36,8 @@ extension Dispatcher {
                     state,
                     isAvailable: { presence.state(of: $0, state, at: now) == .available },
                     load: load,
-                    hasOffer: { mustAnswer($0, before: lane) || !reserved(with: $0).isEmpty }
+                    hasOffer: { mustAnswer($0, before: lane) || !reserved(with: $0).isEmpty },
+                    mustAccept: mustAccept
                 ) { agent in line.allSatisfy { hasDeclined(agent, $0.id) } },
                 chats: lane.isChat ? UInt32(clamping: line.count) : 0
             )

@@ -69,18 +69,32 @@ extension Dispatcher {
         }
     }
 
+    /// Returns true if the agent must accept one of their cases before they get another.
+    func mustAccept(_ agent: PrincipalID) -> Bool {
+        let theirs = inHand[TextKey(agent.rawValue)] ?? []
+        let unaccepted = theirs.count { id in
+            guard let item = cases[id] else { return false }
+            return item.status == .assigned && !item.isRinging
+        }
+        return unaccepted >= PlannerLimits.unacceptedMax
+    }
+
     /// Returns the first assignable case in the waiting list `lane`, and the chosen agent's index
     /// in `free`.
     private func match(
         _ lane: DispatchLane,
         _ free: [(agent: DispatchAgent, load: Int)]
     ) -> (DispatchCase, Int)? {
+        guard !lane.isManual(state) else { return nil }
         let fitting = free.indices.filter {
             let (agent, load) = free[$0]
             return load < lane.maximum(of: agent) && lane.fits(agent, state)
                 && !mustAnswer(agent.id, before: lane)
         }
-        guard !fitting.isEmpty, let line = waiting[lane] else { return nil }
+        let ready = fitting.filter { !mustAccept(free[$0].agent.id) }
+        guard !(lane.hasChats ? fitting : ready).isEmpty, let line = waiting[lane] else {
+            return nil
+        }
         let ripeBefore = lane.ripeBefore(now, state)
         let ripe = line.lazy.filter { [shards] in
             // Skip cases on unresponsive shards. Offering such a case would reserve an agent who
@@ -89,7 +103,8 @@ extension Dispatcher {
         }
         for waits in ripe.prefix(PlannerLimits.laneCasesMax) {
             guard let item = cases[waits.id] else { continue }
-            let best = fitting.filter { !hasDeclined(free[$0].agent.id, item.id) }
+            let rings = lane.isChat || item.isChat && item.queuedAt + CaseLimits.chatRingTime > now
+            let best = (rings ? fitting : ready).filter { !hasDeclined(free[$0].agent.id, item.id) }
                 .min { rank(free[$0]) < rank(free[$1]) }
             if let best { return (item, best) }
         }

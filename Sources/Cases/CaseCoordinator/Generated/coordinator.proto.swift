@@ -392,6 +392,8 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
     package var declinedBy: PrincipalID?
     /// The time until which a live chat comes before other cases. See `CaseRecord.ringsUntil`.
     package var ringsUntil: Timestamp?
+    /// True for a chat that has not ended, in a widget or in another system.
+    package var isChat: Bool
 
     package init(
         id: CaseID,
@@ -406,7 +408,8 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         isRinging: Bool = false,
         escalationTarget: EscalationTarget? = nil,
         declinedBy: PrincipalID? = nil,
-        ringsUntil: Timestamp? = nil
+        ringsUntil: Timestamp? = nil,
+        isChat: Bool = false
     ) {
         self.id = id
         self.status = status
@@ -421,9 +424,11 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         self.escalationTarget = escalationTarget
         self.declinedBy = declinedBy
         self.ringsUntil = ringsUntil
+        self.isChat = isChat
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(310, self.isChat)
         writer.optional(100, self.ringsUntil)
         writer.optional(12, self.declinedBy)
         writer.optional(11, self.escalationTarget)
@@ -453,6 +458,7 @@ package struct DispatchCase: Hashable, Sendable, ProtoMessage {
         self.escalationTarget = try reader.optional(11)
         self.declinedBy = try reader.optional(12)
         self.ringsUntil = try reader.optional(100)
+        self.isChat = try reader.plain(310)
     }
 }
 

@@ -655,6 +655,8 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     package var helpers: [PrincipalID]
     /// If true, the built-in AI agent gets the new cases that it may answer.
     package var hasAssistant: Bool
+    /// If true, the dispatcher assigns only chats. Agents take all other cases themselves.
+    package var assignsChatsOnly: Bool
 
     package init(
         id: QueueID,
@@ -670,7 +672,8 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         overrides: RuleOverrides = RuleOverrides(),
         absentTime: TimeSpan = SystemLimits.absentTimeDefault,
         helpers: [PrincipalID] = [],
-        hasAssistant: Bool = false
+        hasAssistant: Bool = false,
+        assignsChatsOnly: Bool = false
     ) {
         self.id = id
         self.title = title
@@ -686,11 +689,13 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         self.absentTime = absentTime
         self.helpers = helpers
         self.hasAssistant = hasAssistant
+        self.assignsChatsOnly = assignsChatsOnly
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(321, self.overrides)
         writer.plain(320, self.keepsOpen)
+        writer.plain(310, self.assignsChatsOnly)
         writer.plain(170, self.hasAssistant)
         writer.repeated(14, self.helpers)
         writer.plain(13, self.absentTime)
@@ -718,6 +723,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         self.absentTime = try reader.plain(13)
         self.helpers = try reader.repeated(14)
         self.hasAssistant = try reader.plain(170)
+        self.assignsChatsOnly = try reader.plain(310)
         self.keepsOpen = try reader.plain(320)
         self.overrides = try reader.plain(321)
     }
@@ -737,6 +743,7 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
         guard left.absentTime == right.absentTime else { return false }
         guard left.helpers == right.helpers else { return false }
         guard left.hasAssistant == right.hasAssistant else { return false }
+        guard left.assignsChatsOnly == right.assignsChatsOnly else { return false }
         return true
     }
 }

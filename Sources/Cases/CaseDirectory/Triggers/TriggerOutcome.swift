@@ -38,8 +38,7 @@ extension NewCase {
     ) -> TriggerOutcome {
         var outcome = TriggerOutcome()
         // A follow-up goes on with a conversation, which is never spam.
-        if !chosen.contains(.notSpam), !isSample, !links.contains(where: { $0.kind == .followUpOf })
-        {
+        if !chosen.contains(.notSpam), !isSample, !isFollowUp {
             spam =
                 state.block(of: requester).map { Spam(reason: .blockedSender, source: $0.name) }
                 ?? triggers.first(where: \.trash).map { Spam(reason: .trigger, source: $0.name) }

@@ -23,7 +23,7 @@ enum RestoreStage 0 RESTORE_STAGE_UNSPECIFIED 1 RESTORE_STAGE_CLOSED 2 RESTORE_S
 enum ProblemKind 0 PROBLEM_KIND_UNSPECIFIED 1 PROBLEM_KIND_MAILBOX 2 PROBLEM_KIND_RELAY 3 PROBLEM_KIND_BACKUP 4 PROBLEM_KIND_DISK 5 PROBLEM_KIND_CERTIFICATE 6 PROBLEM_KIND_NODE_DOWN 7 PROBLEM_KIND_QUEUE_WITHOUT_AGENTS 8 PROBLEM_KIND_SEARCH_INDEX 9 PROBLEM_KIND_EMBEDDINGS 10 PROBLEM_KIND_LANGUAGE_MODEL 11 PROBLEM_KIND_WEBHOOK 15 PROBLEM_KIND_DAMAGED_DATA 17 PROBLEM_KIND_SUSPENDED_CASES
 enum Presence 0 PRESENCE_UNSPECIFIED 1 PRESENCE_AVAILABLE 2 PRESENCE_AWAY 3 PRESENCE_OFFLINE
 enum FieldKind 0 FIELD_KIND_UNSPECIFIED 1 FIELD_KIND_TEXT 2 FIELD_KIND_NUMBER 3 FIELD_KIND_CHOICE 4 FIELD_KIND_DATE
-enum Obstacle 0 OBSTACLE_UNSPECIFIED 1 OBSTACLE_NOBODY 2 OBSTACLE_SKILLS 3 OBSTACLE_ABSENT 4 OBSTACLE_FULL 5 OBSTACLE_OFFERS 6 OBSTACLE_DECLINED 7 OBSTACLE_KEPT_FOR_CHAT
+enum Obstacle 0 OBSTACLE_UNSPECIFIED 1 OBSTACLE_NOBODY 2 OBSTACLE_SKILLS 3 OBSTACLE_ABSENT 4 OBSTACLE_FULL 5 OBSTACLE_OFFERS 6 OBSTACLE_DECLINED 7 OBSTACLE_KEPT_FOR_CHAT 8 OBSTACLE_UNACCEPTED 9 OBSTACLE_CHATS_ONLY
 enum EmailObstacle 0 EMAIL_OBSTACLE_UNSPECIFIED 1 EMAIL_OBSTACLE_NO_ADDRESS 2 EMAIL_OBSTACLE_NO_MAILBOX 3 EMAIL_OBSTACLE_NO_DESK_ADDRESS 4 EMAIL_OBSTACLE_SENDING_FAILED
 enum TokenKind 0 TOKEN_KIND_UNSPECIFIED 1 TOKEN_KIND_ACCESS 2 TOKEN_KIND_NODE 3 TOKEN_KIND_SIGN_IN 4 TOKEN_KIND_SESSION
 enum ReportInterval 0 REPORT_INTERVAL_UNSPECIFIED 1 REPORT_INTERVAL_HOUR 2 REPORT_INTERVAL_DAY 3 REPORT_INTERVAL_WEEK 4 REPORT_INTERVAL_MONTH
@@ -424,7 +424,6 @@ field Case 44 copies copies string repeated
 field Case 45 no_way noWay bool plain
 field Case 46 unread unread bool plain
 field Case 50 no_answer noAnswer bool plain
-field Case 53 message_is_optional messageIsOptional bool plain
 field Case 54 help_calls helpCalls HelpCall repeated
 field Case 55 senders senders Sender repeated
 field Case 56 review review Review optional
@@ -440,6 +439,7 @@ field Case 107 needs_call_back needsCallBack bool plain
 field Case 140 is_merged isMerged bool plain
 field Case 150 scheduled_reply scheduledReply ScheduledReply optional
 field Case 240 mentions mentions Mention repeated
+field Case 310 is_rejected isRejected bool plain
 field Case 330 number number uint64 plain
 field Mention 1 name name string plain
 field Mention 2 by by string plain
@@ -699,6 +699,7 @@ field Queue 22 reminder reminder string plain
 field Queue 23 silence_after silenceAfter string plain
 field Queue 26 helpers helpers string repeated
 field Queue 170 ai_agent aiAgent bool plain
+field Queue 310 chats_only chatsOnly bool plain
 field Queue 320 acknowledgement acknowledgement string plain
 field Reply 1 name name string plain
 field Reply 2 text text string plain
@@ -1079,7 +1080,6 @@ field ExecuteRequest 40 restore restore EmptyAction optional action
 field ExecuteRequest 41 erase erase ReasonAction optional action
 field ExecuteRequest 42 withdraw withdraw EmptyAction optional action
 field ExecuteRequest 43 draft draft TextAction optional action
-field ExecuteRequest 44 thanks thanks EmptyAction optional action
 field ExecuteRequest 46 mark_read markRead EmptyAction optional action
 field ExecuteRequest 47 helped helped EmptyAction optional action
 field ExecuteRequest 48 take_back takeBack EmptyAction optional action

@@ -51,5 +51,6 @@ extension CaseOutline {
             ringsUntil: record.ringsUntil
         )
         isInCall = record.isInCall
+        isExternalChat = record.isExternalChat
     }
 }

@@ -17,6 +17,11 @@ extension CaseRecord {
     /// True while the case is offered to an agent who must accept it before a deadline.
     package var isRinging: Bool { status == .assigned && dueAt != nil }
 
+    /// True for a chat that another system has handed in, until that reports its end.
+    package var isExternalChat: Bool {
+        channel == .chat && chat == nil && !hasChatEnded && !channelInfo.saysEnded
+    }
+
     /// Returns `ringsUntil` for a live chat that waits for an agent after `action`.
     func ringsUntil(after action: ActionName, at: Timestamp) -> Timestamp? {
         guard isLiveChat else { return nil }
@@ -56,6 +61,6 @@ extension CommandContext {
     private var isVisitorWaitingElsewhere: Bool {
         guard record.firstWorker == nil, record.queuedAt + CaseLimits.chatRingTime > at
         else { return false }
-        return record.channel == .chat && !record.hasChatEnded && !record.channelInfo.saysEnded
+        return record.isExternalChat
     }
 }

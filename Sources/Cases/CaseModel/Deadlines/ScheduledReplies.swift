@@ -36,8 +36,9 @@ extension CaseCommand {
     ) -> CaseCommand {
         var reply = replying(message.text, resolves: message.resolves, on: record)
         if actor.role == .system, let schedule = record.schedule {
-            // The author is the owner or a supervisor, so their teams do not matter.
             reply.actor = Actor(id: schedule.author, role: schedule.role, origin: scheduler.origin)
+            // The author's right to reply was checked when they scheduled it.
+            reply.actor.teams = [record.team]
             // A timer's own salt is predictable, and would let an erased text be guessed.
             let salt = SHA256Digest(hashing: scheduler.salt).bytes.prefix(CaseLimits.saltBytes)
             reply.salt = Array(salt)

@@ -89,6 +89,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var solutionAfter: UInt64
         internal var isSolutionAnswered: Bool
         internal var isRejected: Bool
+        internal var isWithSupervisor: Bool
         internal var number: CaseNumber
         internal var lastMessage: LastMessageRecord?
         internal var noReply: NoReplyWait?
@@ -177,6 +178,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             solutionAfter: UInt64 = 0,
             isSolutionAnswered: Bool = false,
             isRejected: Bool = false,
+            isWithSupervisor: Bool = false,
             number: CaseNumber = .zero,
             lastMessage: LastMessageRecord? = nil,
             noReply: NoReplyWait? = nil,
@@ -264,6 +266,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.solutionAfter = solutionAfter
             self.isSolutionAnswered = isSolutionAnswered
             self.isRejected = isRejected
+            self.isWithSupervisor = isWithSupervisor
             self.number = number
             self.lastMessage = lastMessage
             self.noReply = noReply
@@ -319,6 +322,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(310, self.isWithSupervisor)
             writer.repeated(240, self.mentions)
             writer.repeated(191, self.milestones)
             writer.optional(190, self.assistance)
@@ -494,6 +498,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.assistance = try reader.optional(190)
             self.milestones = try reader.repeated(191)
             self.mentions = try reader.repeated(240)
+            self.isWithSupervisor = try reader.plain(310)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -531,6 +536,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.solutionAfter == right.solutionAfter else { return false }
             guard left.isSolutionAnswered == right.isSolutionAnswered else { return false }
             guard left.isRejected == right.isRejected else { return false }
+            guard left.isWithSupervisor == right.isWithSupervisor else { return false }
             guard left.number == right.number else { return false }
             guard left.lastMessage == right.lastMessage else { return false }
             guard left.noReply == right.noReply else { return false }
@@ -765,6 +771,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var isRejected: Bool {
         get { box.value.isRejected }
         _modify { Box.makeUnique(&box); yield &box.value.isRejected }
+    }
+    /// True if a supervisor has accepted the case after an escalation to supervisors, and still has it.
+    package var isWithSupervisor: Bool {
+        get { box.value.isWithSupervisor }
+        _modify { Box.makeUnique(&box); yield &box.value.isWithSupervisor }
     }
     /// The number by which people know the case. It never changes, not even when the case is erased.
     package var number: CaseNumber {
@@ -1079,6 +1090,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         solutionAfter: UInt64 = 0,
         isSolutionAnswered: Bool = false,
         isRejected: Bool = false,
+        isWithSupervisor: Bool = false,
         number: CaseNumber = .zero,
         lastMessage: LastMessageRecord? = nil,
         noReply: NoReplyWait? = nil,
@@ -1132,7 +1144,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, number: number, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -47,7 +47,6 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case erase = 38
     case withdraw = 39
     case draft = 40
-    case thanks = 41
     case remind = 43
     case noAnswer = 44
     case markRead = 45
@@ -113,7 +112,6 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .erase: "erase"
         case .withdraw: "withdraw"
         case .draft: "draft"
-        case .thanks: "thanks"
         case .remind: "remind"
         case .noAnswer: "no-answer"
         case .markRead: "mark-read"
@@ -603,9 +601,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case acceptSolution(words: String = "")
     /// The requester rejects the solution.
     case rejectSolution(reason: String)
-    /// Marks the customer's latest reply as only a thank-you, so that it does not count as reopening
-    /// a resolved or ended case.
-    case thanks
     /// Records that staff have read the comment that the customer wrote when accepting the solution.
     case markRead
     /// Reopens a resolved case.
@@ -714,7 +709,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .proposeSolution: 16
         case .acceptSolution: 17
         case .rejectSolution: 18
-        case .thanks: 41
         case .markRead: 45
         case .reopen: 19
         case .close: 20
@@ -832,9 +826,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.plain(1, value1)
             writer.nest(18, since: end)
-        case .thanks:
-            let end = writer.count
-            writer.nest(41, since: end)
         case .markRead:
             let end = writer.count
             writer.nest(45, since: end)
@@ -1065,11 +1056,6 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case 18:
             let outer = try reader.enter()
             self = .rejectSolution(reason: try reader.plain(1))
-            try reader.leave(outer)
-            try reader.advance()
-        case 41:
-            let outer = try reader.enter()
-            self = .thanks
             try reader.leave(outer)
             try reader.advance()
         case 45:
@@ -1521,6 +1507,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var call: CallReport?
         internal var triggerRun: TriggerRun?
         internal var assistantLimit: TimeSpan?
+        internal var formerOwner: AgentFacts?
 
         internal init(
             title: String = "",
@@ -1544,7 +1531,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             chatWidget: String = "",
             call: CallReport? = nil,
             triggerRun: TriggerRun? = nil,
-            assistantLimit: TimeSpan? = nil
+            assistantLimit: TimeSpan? = nil,
+            formerOwner: AgentFacts? = nil
         ) {
             self.title = title
             self.requester = requester
@@ -1568,9 +1556,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.call = call
             self.triggerRun = triggerRun
             self.assistantLimit = assistantLimit
+            self.formerOwner = formerOwner
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(310, self.formerOwner)
             writer.optional(170, self.assistantLimit)
             writer.optional(110, self.triggerRun)
             writer.optional(105, self.call)
@@ -1618,6 +1608,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.call = try reader.optional(105)
             self.triggerRun = try reader.optional(110)
             self.assistantLimit = try reader.optional(170)
+            self.formerOwner = try reader.optional(310)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1643,6 +1634,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.call == right.call else { return false }
             guard left.triggerRun == right.triggerRun else { return false }
             guard left.assistantLimit == right.assistantLimit else { return false }
+            guard left.formerOwner == right.formerOwner else { return false }
             return true
         }
     }
@@ -1758,6 +1750,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.assistantLimit }
         _modify { Box.makeUnique(&box); yield &box.value.assistantLimit }
     }
+    /// The agent who had the case that this one follows up. The new case is assigned to them.
+    package var formerOwner: AgentFacts? {
+        get { box.value.formerOwner }
+        _modify { Box.makeUnique(&box); yield &box.value.formerOwner }
+    }
 
     package init(
         title: String = "",
@@ -1781,9 +1778,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         chatWidget: String = "",
         call: CallReport? = nil,
         triggerRun: TriggerRun? = nil,
-        assistantLimit: TimeSpan? = nil
+        assistantLimit: TimeSpan? = nil,
+        formerOwner: AgentFacts? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerOwner: formerOwner))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -229,6 +229,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var isLiveChat: Bool
         internal var ringsUntil: Timestamp?
         internal var isInCall: Bool
+        internal var isExternalChat: Bool
 
         internal init(
             status: CaseStatus,
@@ -249,7 +250,8 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             needsHelpSince: Timestamp? = nil,
             isLiveChat: Bool = false,
             ringsUntil: Timestamp? = nil,
-            isInCall: Bool = false
+            isInCall: Bool = false,
+            isExternalChat: Bool = false
         ) {
             self.status = status
             self.owner = owner
@@ -270,9 +272,11 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.isLiveChat = isLiveChat
             self.ringsUntil = ringsUntil
             self.isInCall = isInCall
+            self.isExternalChat = isExternalChat
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(310, self.isExternalChat)
             writer.plain(105, self.isInCall)
             writer.optional(100, self.ringsUntil)
             writer.plain(90, self.isLiveChat)
@@ -314,6 +318,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.isLiveChat = try reader.plain(90)
             self.ringsUntil = try reader.optional(100)
             self.isInCall = try reader.plain(105)
+            self.isExternalChat = try reader.plain(310)
         }
     }
 
@@ -413,6 +418,11 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.isInCall }
         _modify { Box.makeUnique(&box); yield &box.value.isInCall }
     }
+    /// See `CaseRecord.isExternalChat`.
+    package var isExternalChat: Bool {
+        get { box.value.isExternalChat }
+        _modify { Box.makeUnique(&box); yield &box.value.isExternalChat }
+    }
 
     package init(
         status: CaseStatus,
@@ -433,9 +443,10 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         needsHelpSince: Timestamp? = nil,
         isLiveChat: Bool = false,
         ringsUntil: Timestamp? = nil,
-        isInCall: Bool = false
+        isInCall: Bool = false,
+        isExternalChat: Bool = false
     ) {
-        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat, ringsUntil: ringsUntil, isInCall: isInCall))
+        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat, ringsUntil: ringsUntil, isInCall: isInCall, isExternalChat: isExternalChat))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

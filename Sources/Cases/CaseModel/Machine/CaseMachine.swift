@@ -131,7 +131,8 @@ package enum CaseMachine {
             return events + reported + new.spamEvents
         }
         guard row.effects.contains(.takes), case .status(let status) = row.to else {
-            return events + new.assistantEvents + new.spamEvents
+            let assignment = facts.candidateIsGone ? [] : new.formerOwnerEvents(at: at)
+            return events + assignment + new.assistantEvents + new.spamEvents
         }
         events.append(.ownerChanged(from: nil, to: command.actor.id, role: role))
         // An email that starts a case waits for the customer, as any reply does.
@@ -207,7 +208,7 @@ package enum CaseMachine {
         if row.guards.contains(.ownerIsAbsent), record.owner == actor.id { return false }
         let rules = row.guards.filter {
             [
-                .escalatedToActor, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
+                .ownIfAccepted, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
                 .merged, .notMerged, .replyWaits, .hasScheduledReply, .suspended,
             ].contains($0)
         }

@@ -12,7 +12,10 @@ extension CommandContext {
             // this point does the case count as reopened.
             said.append(.reopened)
         }
-        guard row.to != .same else { return said }
+        guard row.to != .same else {
+            return claims(row.effects)
+                ? said + ownerChange(row.effects, entering: record.status) : said
+        }
         let status = destination(row.to)
         var events = said
         if command.action.name == .decline, let owner = record.owner {
@@ -173,7 +176,7 @@ extension CommandContext {
         case .create, .assign, .accept, .decline, .assignToMe, .takeBack, .park,
             .waitForExternal, .resume, .reopen,
             .transferToQueue, .transferToAgent, .reassign, .delete, .closeByTimer, .archive,
-            .markSpam, .restore, .withdraw, .thanks, .noAnswer:
+            .markSpam, .restore, .withdraw, .noAnswer:
             return []
         }
     }
@@ -245,6 +248,10 @@ extension CommandContext {
         return update.requesterPhone.flatMap { ContactURI.phone($0) }
     }
 
+    private func claims(_ effects: Transition.Effects) -> Bool {
+        effects.contains(.claims) && !record.isAccepted
+    }
+
     private func ownerChange(
         _ effects: Transition.Effects,
         entering status: CaseStatus
@@ -257,7 +264,7 @@ extension CommandContext {
                 let role = move.ownerRole
             else { return [] }
             after = (owner, role)
-        } else if effects.contains(.takes) {
+        } else if effects.contains(.takes) || claims(effects) {
             after = (actor.id, actor.role)
         } else if status.hasOwner || !status.isLive {
             return []  // An ended case keeps its last owner, for the statistics.

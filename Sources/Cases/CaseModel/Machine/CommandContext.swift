@@ -32,10 +32,6 @@ struct CommandContext {
         case .callChangesQueue: callChangesQueue
         case .sourceAwaitsReply: sourceAwaitsReply
         case .aiAgentOwns: record.ownerRole == .aiAgent
-        case .solutionStands: record.isSolutionAnswered
-        case .isUnansweredFollowUp:
-            record.firstResponseAt == nil && !record.hasAIAnswer
-                && record.links.contains { $0.kind == .followUpOf }
         }
     }
 
@@ -48,9 +44,6 @@ struct CommandContext {
                 return
             }
             guard !message.text.isBlank else { throw .missing(field: TextField.text.rawValue) }
-        case .carriesMessageOrAnswered:
-            guard !record.needsNoMessage else { return }
-            try check(.carries(.message))
         case .noNotes:
             guard !command.action.carries(.notes) else {
                 throw .invalid(field: TextField.notes.rawValue, reason: "close notes are for staff")
@@ -62,11 +55,13 @@ struct CommandContext {
             throw .overLimit(agent: command.candidate, maximum: maximum)
         case .ownerIsAbsent:
             try checkOwner()
-        case .escalatedToActor:
-            try checkEscalationTarget()
+        case .ownIfAccepted:
+            guard record.isAccepted, record.owner != actor.id else { return }
+            guard actor.role == .supervisor else { throw .notOwner(action: command.action.name) }
         case .notForSupervisors:
-            guard record.escalation?.target == .supervisor else { return }
-            guard actor.role == .supervisor else { throw .needsSupervisor }
+            guard !record.isForSupervisors || actor.role == .supervisor else {
+                throw .needsSupervisor
+            }
         case .due, .dueAtSweep, .closedBeforeBoundary:
             try checkTime(rule)
         case .ownDetailsOnly:
@@ -168,24 +163,12 @@ struct CommandContext {
         }
     }
 
-    /// Allows a colleague to take over a case only if its owner is absent or an AI agent.
+    /// Allows a colleague to take over an accepted case only if its owner is absent.
     private func checkOwner() throws(CaseRefusal) {
+        guard record.isAccepted else { return }
         guard let owner = command.assignment?.owner, owner.id == record.owner, owner.id != actor.id
         else { throw .wrongStatus(action: command.action.name, status: record.status) }
-        guard record.ownerRole == .aiAgent || !owner.isThere else {
-            throw .ownerAtWork(owner.id)
-        }
-    }
-
-    private func checkEscalationTarget() throws(CaseRefusal) {
-        guard actor.role != .supervisor, let target = record.escalation?.target else { return }
-        switch target {
-        case .supervisor: throw .needsSupervisor
-        case .team(let team):
-            guard actor.teams.contains(team) else { throw .wrongTeam(team: team) }
-        case .queue:
-            guard actor.teams.contains(record.team) else { throw .wrongTeam(team: record.team) }
-        }
+        guard !owner.isThere else { throw .ownerAtWork(owner.id) }
     }
 
     private func checkTime(_ rule: Transition.Guard) throws(CaseRefusal) {
@@ -258,7 +241,6 @@ extension CaseCommand {
     package var needsCapacity: Bool {
         switch action {
         case .assign, .assignToMe, .transferToAgent: true
-        case .reopen: actor.role == .agent
         default: false
         }
     }
@@ -270,7 +252,8 @@ extension CaseAction {
         switch self {
         case .assign(let agent, _), .transferToAgent(let agent, _), .reassign(let agent, _): agent
         case .reportCall(let report): report.event == .answer ? report.agent : nil
-        case .create(let new): new.call.flatMap { CaseAction.reportCall($0).agent }
+        case .create(let new):
+            new.call.flatMap { CaseAction.reportCall($0).agent } ?? new.formerOwner
         default: nil
         }
     }

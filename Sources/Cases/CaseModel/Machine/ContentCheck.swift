@@ -136,6 +136,7 @@ enum ContentCheck {
         // history entry.
         checked.acknowledgement = ""
         checked.call = nil
+        checked.formerOwner = nil
         checked.triggerRun = nil
         checked.title = new.shownTitle
         checked.tags = new.tags.sortedByBytes().withoutNeighbours { $0.hasSameBytes(as: $1) }

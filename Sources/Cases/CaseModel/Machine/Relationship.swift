@@ -97,7 +97,7 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     /// Whether an agent has the rights of the case's own team for this action.
     ///
     /// Two kinds of outsiders can read a case. Agents of a team that the case was also addressed to
-    /// get these rights only to take it, reply or resolve it. An agent who moved the case here from
+    /// get these rights only to take it or work on it. An agent who moved the case here from
     /// another team gets no such rights.
     private static func isOfTeam(
         _ actor: Actor,
@@ -107,9 +107,7 @@ package struct Relationship: OptionSet, Hashable, Sendable {
         guard record.isShared else { return true }
         var own = record
         own.moved = nil
-        if ![.assignToMe, .comment, .proposeSolution, .scheduleReply].contains(action) {
-            own.alsoFor = []
-        }
+        if action != .assignToMe, !action.isWork { own.alsoFor = [] }
         return CaseMachine.maySee(actor, own)
     }
 

@@ -67,11 +67,6 @@ package struct Transition: Hashable, Sendable {
         case answerIsMissing
         /// The case's owner is an AI agent.
         case aiAgentOwns
-        /// The customer sent a message after a solution was proposed, and staff have not replied
-        /// since.
-        case solutionStands
-        /// The case is a follow-up of an ended case, and staff have not replied yet.
-        case isUnansweredFollowUp
         /// An agent of the directory has answered a phone call, and is not yet working on the case.
         case agentAnswered
         /// The event makes an incoming phone call a missed one, or brings its voicemail.
@@ -88,8 +83,6 @@ package struct Transition: Hashable, Sendable {
         case carries(TextField)
         /// The comment has non-blank text or an attached mail, chat or call.
         case carriesMessage
-        /// The action must include a message to the customer, unless `CaseRecord.needsNoMessage`.
-        case carriesMessageOrAnswered
         /// The agent is available, and is either a supervisor or a member of the case's team. If
         /// the case is escalated, the agent must be among the people that it was escalated to.
         case agentForOffer
@@ -99,12 +92,12 @@ package struct Transition: Hashable, Sendable {
         case anyAgent
         /// The new owner has fewer cases than their maximum.
         case hasCapacity
-        /// Either the current owner is absent, or the owner is an AI agent.
+        /// If a person has accepted the case, they are absent.
         case ownerIsAbsent
-        /// If the case is escalated, the actor must be a supervisor or among the people that it was
-        /// escalated to.
-        case escalatedToActor
-        /// If the case was escalated to a supervisor, the actor must be a supervisor.
+        /// If a person has accepted the case, the actor is that person or a supervisor.
+        case ownIfAccepted
+        /// If the case was escalated to a supervisor, the actor must be a supervisor. See
+        /// `CaseRecord.isForSupervisors`.
         case notForSupervisors
         /// The due time has been reached, according to the shard's clock.
         case due
@@ -170,6 +163,9 @@ package struct Transition: Hashable, Sendable {
         package static let thirdParty = Effects(rawValue: 1 << 3)
         /// The shard creates a follow-up case with the same command.
         package static let followUp = Effects(rawValue: 1 << 4)
+        /// The actor becomes the owner, unless a person has accepted the case. Their case limit does
+        /// not apply, or the case would go on to a colleague, who would answer a second time.
+        package static let claims = Effects(rawValue: 1 << 7)
     }
 }
 

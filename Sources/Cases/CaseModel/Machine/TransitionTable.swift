@@ -6,9 +6,11 @@ extension CaseMachine {
 
     private static let live = CaseStatus.allCases.filter(\.isLive)
     private static let unowned: [CaseStatus] = [.new, .escalated]
+    private static let unaccepted: [CaseStatus] = unowned + [.assigned]
     private static let inProgress: [CaseStatus] = [.assigned, .open, .parked, .pending]
     private static let beforeClosed: [CaseStatus] = live + [.resolved]
     private static let ended: [CaseStatus] = [.closed, .archived]
+    private static let staff: Relationship = [.teamAgent, .supervisor]
 
     /// All legal transitions. Anything else is refused.
     ///
@@ -29,29 +31,28 @@ extension CaseMachine {
         Row(unowned, .assign, by: [.supervisor, .system], to: .status(.assigned), guards: [.agentForOffer, .hasCapacity]),
         Row([.assigned], .accept, by: .owner, to: .work),
         Row([.assigned], .decline, by: [.owner, .system], to: .origin),
-        Row([.new], .assignToMe, by: [.teamAgent, .supervisor, .aiSender], to: .status(.open), guards: [.hasCapacity], effects: .takes),
-        Row([.escalated], .assignToMe, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.escalatedToActor, .hasCapacity], effects: .takes),
-        Row([.assigned, .open, .pending], .assignToMe, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.ownerIsAbsent, .hasCapacity], effects: .takes),
-        Row([.resolved], .assignToMe, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.ownerIsAbsent, .hasCapacity], effects: [.takes, .reopens]),
-        Row([.new], .escalate, by: [.teamAgent, .aiAgent, .supervisor], to: .status(.escalated)),
-        Row(inProgress, .escalate, by: [.owner, .supervisor, .aiOwner], to: .status(.escalated)),
+        Row([.new], .assignToMe, by: .aiSender, to: .status(.open), guards: [.hasCapacity], effects: .takes),
+        Row(live, .assignToMe, by: staff, to: .status(.open), guards: [.notForSupervisors, .ownerIsAbsent, .hasCapacity], effects: .takes),
+        Row([.resolved], .assignToMe, by: staff, to: .status(.open), guards: [.notForSupervisors, .ownerIsAbsent, .hasCapacity], effects: [.takes, .reopens]),
+        Row([.new], .escalate, by: .aiAgent, to: .status(.escalated)),
+        Row([.new] + inProgress, .escalate, by: [.teamAgent, .supervisor, .aiOwner], to: .status(.escalated), guards: [.notForSupervisors, .ownIfAccepted]),
         Row(live, .callForHelp, by: .system, to: .same, guards: [.notAlertedYet]),
         Row(live, .helped, by: .supervisor, to: .same, guards: [.hasOpenAlert]),
-        Row(unowned, .transferToQueue, by: [.teamAgent, .supervisor], to: .status(.new), guards: [.notForSupervisors]),
-        Row(inProgress, .transferToQueue, by: [.owner, .supervisor], to: .status(.new)),
+        Row(live, .transferToQueue, by: staff, to: .status(.new), guards: [.notForSupervisors, .ownIfAccepted]),
         Row([.new], .takeBack, by: .mover, to: .asBeforeMove),
         Row(beforeClosed + [.deleted], .followQueue, by: .system, to: .same, guards: [.notErased]),
-        Row(inProgress, .transferToAgent, by: [.owner, .supervisor], to: .status(.assigned), guards: [.agentForTransfer, .hasCapacity]),
+        Row(live, .transferToAgent, by: staff, to: .status(.assigned), guards: [.notForSupervisors, .ownIfAccepted, .agentForTransfer, .hasCapacity]),
         Row(live, .reassign, by: .supervisor, to: .status(.assigned), guards: [.anyAgent]),
         Row(inProgress, .release, by: .system, to: .status(.new), guards: [.carries(.note)]),
     ]
 
-    /// Transitions for working on an owned case.
+    /// Transitions for working on a case. Every agent of its team may do so.
     private static let handling: [Transition] = [
-        Row([.open, .pending], .park, by: [.owner, .supervisor], to: .status(.parked)),
-        Row([.open, .parked], .requestInfo, by: [.owner, .supervisor, .aiSender], to: .status(.pending), guards: [.carries(.question)]),
-        Row([.open, .parked], .waitForExternal, by: [.owner, .supervisor], to: .status(.pending), guards: [.carries(.party)]),
-        Row([.parked, .pending], .resume, by: [.owner, .supervisor], to: .work),
+        Row(unaccepted + [.open, .pending], .park, by: staff, to: .status(.parked), guards: [.notForSupervisors], effects: .claims),
+        Row(unaccepted + [.open, .parked], .requestInfo, by: staff, to: .status(.pending), guards: [.notForSupervisors, .carries(.question)], effects: .claims),
+        Row([.open, .parked], .requestInfo, by: .aiSender, to: .status(.pending), guards: [.carries(.question)]),
+        Row(unaccepted + [.open, .parked], .waitForExternal, by: staff, to: .status(.pending), guards: [.notForSupervisors, .carries(.party)], effects: .claims),
+        Row([.parked, .pending], .resume, by: staff, to: .work, guards: [.notForSupervisors]),
         Row([.pending], .resume, by: .aiOwner, to: .work),
         Row([.parked], .resume, by: .system, to: .work, guards: [.due]),
         Row([.pending], .remind, by: .system, to: .same, guards: [.due]),
@@ -63,34 +64,22 @@ extension CaseMachine {
 
     /// Transitions that end or reopen a case.
     private static let ending: [Transition] = [
-        Row([.open, .parked, .pending], .proposeSolution, by: [.teamAgent, .supervisor], to: .status(.resolved), when: .aiAgentOwns, guards: [.carriesMessageOrAnswered], effects: .takes),
-        Row([.open, .parked, .pending], .proposeSolution, by: [.owner, .supervisor], to: .status(.resolved), guards: [.carriesMessageOrAnswered]),
-        // Resolving takes or accepts the case as a reply does, also above the case limit.
-        Row(unowned, .proposeSolution, by: [.teamAgent, .supervisor], to: .status(.resolved), guards: [.escalatedToActor, .carriesMessageOrAnswered], effects: .takes),
-        Row([.assigned], .proposeSolution, by: [.owner, .supervisor], to: .status(.resolved), guards: [.carriesMessageOrAnswered]),
-        Row([.open], .thanks, by: [.owner, .supervisor], to: .status(.resolved), when: .solutionStands),
-        Row([.new], .thanks, by: [.teamAgent, .supervisor], to: .status(.resolved), when: .solutionStands, effects: .takes),
-        Row([.new], .thanks, by: [.teamAgent, .supervisor], to: .status(.resolved), when: .isUnansweredFollowUp, effects: .takes),
-        Row([.open], .thanks, by: [.owner, .supervisor], to: .status(.resolved), when: .isUnansweredFollowUp),
+        Row(live, .proposeSolution, by: staff, to: .status(.resolved), guards: [.notForSupervisors], effects: .claims),
         Row([.resolved], .acceptSolution, by: [.requester, .link], to: .status(.closed)),
         // An AI agent can never declare a case solved, but the customer can.
         Row([.open, .pending], .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentOwns),
         Row([.open, .pending], .rejectSolution, by: [.requester, .link], to: .status(.escalated), when: .aiAgentOwns),
         Row([.resolved], .rejectSolution, by: [.requester, .link], to: .work, effects: .reopens),
-        Row([.resolved], .reopen, by: [.owner, .supervisor], to: .work, effects: .reopens),
-        Row([.resolved], .reopen, by: .teamAgent, to: .status(.open), guards: [.hasCapacity], effects: [.takes, .reopens]),
+        Row([.resolved], .reopen, by: staff, to: .work, guards: [.notForSupervisors], effects: .reopens),
         Row(live, .close, by: .requester, to: .status(.closed), guards: [.noNotes]),
         Row(live, .close, by: .link, to: .status(.closed), guards: [.noNotes]),
-        Row(unowned, .close, by: [.teamAgent, .supervisor], to: .status(.closed), guards: [.notForSupervisors, .carries(.notes)]),
-        Row(inProgress, .close, by: [.owner, .supervisor], to: .status(.closed), guards: [.carries(.notes)]),
+        Row(live, .close, by: staff, to: .status(.closed), guards: [.notForSupervisors, .ownIfAccepted, .carries(.notes)]),
         Row([.resolved], .closeByTimer, by: .system, to: .status(.closed), guards: [.dueAtSweep]),
         Row([.closed], .archive, by: .system, to: .status(.archived), guards: [.closedBeforeBoundary]),
         Row([.resolved], .withdraw, by: .requester, to: .status(.closed)),
-        Row([.new], .delete, by: .teamAgent, to: .status(.deleted)),
-        Row([.assigned, .open, .pending], .delete, by: .owner, to: .status(.deleted)),
+        Row([.new, .assigned, .open, .pending], .delete, by: .teamAgent, to: .status(.deleted), guards: [.notForSupervisors, .ownIfAccepted]),
         Row(beforeClosed + ended, .delete, by: .supervisor, to: .status(.deleted)),
-        Row(unowned, .markSpam, by: [.teamAgent, .supervisor], to: .status(.deleted), guards: [.notForSupervisors]),
-        Row([.assigned, .open], .markSpam, by: [.owner, .supervisor], to: .status(.deleted)),
+        Row(unaccepted + [.open], .markSpam, by: staff, to: .status(.deleted), guards: [.notForSupervisors, .ownIfAccepted]),
         Row([.deleted], .markSpam, by: .supervisor, to: .status(.deleted), guards: [.suspended]),
         Row([.deleted], .restore, by: .supervisor, to: .asBefore, guards: [.notErased]),
         Row([.deleted], .restore, by: .mover, to: .asBefore, guards: [.undoesSpam]),
@@ -123,15 +112,9 @@ extension CaseMachine {
         Row([.parked, .pending], .comment, by: .correspondent, to: .work, guards: [.carriesMessage], effects: .thirdParty),
         Row([.resolved], .comment, by: .correspondent, to: .work, guards: [.carriesMessage], effects: .thirdParty),
         Row(live, .comment, by: .intake, to: .same, guards: [.carriesMessage], effects: .thirdParty),
-        Row([.assigned], .comment, by: .owner, to: .status(.pending), when: .replySetsPending, guards: [.carriesMessage]),
-        Row([.assigned], .comment, by: .owner, to: .work, guards: [.carriesMessage]),
-        Row([.open], .comment, by: .owner, to: .status(.pending), when: .replySetsPending, guards: [.carriesMessage]),
-        Row(inProgress + [.resolved], .comment, by: [.owner, .supervisor, .aiSender], to: .same, guards: [.carriesMessage]),
-        // An agent who replies to an unowned case becomes its owner, even if that exceeds their
-        // case limit. Otherwise the case would be offered to another agent, who would reply a
-        // second time.
-        Row(unowned, .comment, by: [.teamAgent, .supervisor], to: .status(.pending), when: .replySetsPending, guards: [.escalatedToActor, .carriesMessage], effects: .takes),
-        Row(unowned, .comment, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.escalatedToActor, .carriesMessage], effects: .takes),
+        Row(unaccepted + [.open], .comment, by: staff, to: .status(.pending), when: .replySetsPending, guards: [.notForSupervisors, .carriesMessage], effects: .claims),
+        Row(unaccepted, .comment, by: staff, to: .status(.open), guards: [.notForSupervisors, .carriesMessage], effects: .claims),
+        Row(inProgress + [.resolved], .comment, by: [.teamAgent, .supervisor, .aiSender], to: .same, guards: [.notForSupervisors, .carriesMessage], effects: .claims),
         Row([.new], .comment, by: .aiSender, to: .status(.open), guards: [.carriesMessage], effects: .takes),
         // An AI agent's draft is only a suggestion. A person decides whether to send it.
         Row(live, .draft, by: .aiAgent, to: .same, guards: [.carries(.text)]),
@@ -144,12 +127,11 @@ extension CaseMachine {
     /// Transitions for a reply that is sent later. Its author takes or accepts the case at once, or
     /// the dispatcher would give it to somebody else.
     private static let scheduling: [Transition] = [
-        Row(unowned, .scheduleReply, by: [.teamAgent, .supervisor], to: .status(.open), guards: [.escalatedToActor, .carries(.text)], effects: .takes),
-        Row([.assigned], .scheduleReply, by: .owner, to: .status(.open), guards: [.carries(.text)]),
-        Row(inProgress + [.resolved], .scheduleReply, by: [.owner, .supervisor], to: .same, guards: [.carries(.text)]),
-        Row(inProgress + [.resolved], .sendScheduledReply, by: [.owner, .supervisor], to: .same, guards: [.replyWaits]),
+        Row(unaccepted, .scheduleReply, by: staff, to: .status(.open), guards: [.notForSupervisors, .carries(.text)], effects: .claims),
+        Row(inProgress + [.resolved], .scheduleReply, by: staff, to: .same, guards: [.notForSupervisors, .carries(.text)], effects: .claims),
+        Row(inProgress + [.resolved], .sendScheduledReply, by: staff, to: .same, guards: [.notForSupervisors, .replyWaits]),
         Row(inProgress + [.resolved], .sendScheduledReply, by: .system, to: .same, guards: [.due]),
-        Row(beforeClosed, .cancelScheduledReply, by: [.teamAgent, .supervisor], to: .same, guards: [.hasScheduledReply]),
+        Row(beforeClosed, .cancelScheduledReply, by: staff, to: .same, guards: [.notForSupervisors, .hasScheduledReply]),
         Row([.assigned, .open], .holdReply, by: .system, to: .same, guards: [.due]),
         Row([.parked, .pending, .resolved], .holdReply, by: .system, to: .work, guards: [.due]),
     ]

@@ -86,9 +86,14 @@ extension CaseRecord {
     /// True if the customer has received a reply, in writing or by phone.
     package var isAnswered: Bool { firstResponseAt != nil || hasSpoken || hasAIAnswer }
 
-    /// True if the case can be solved without a message: the customer has received a reply or has
-    /// phoned, and has not just rejected a solution. A caller may have no address to write to.
-    package var needsNoMessage: Bool { (isAnswered || calls != nil) && !isRejected }
+    /// True if a person owns the case and has begun to work on it. Any other live case goes to the
+    /// person who works on it next.
+    package var isAccepted: Bool { status.hasOwner && status != .assigned && ownerRole != .aiAgent }
+
+    /// True from an escalation to a supervisor until the case goes to an agent or back to a queue.
+    package var isForSupervisors: Bool {
+        isWithSupervisor || escalation?.target == .supervisor && ownerRole != .agent
+    }
 
     /// True if the case's contents are erased, leaving only the audit trail of actors, actions and
     /// times.

@@ -94,6 +94,7 @@ extension CaseRecord {
             ownerRole = role
             ownedSince = to == nil ? nil : at
             ownershipVersion += 1
+            if role != .supervisor { isWithSupervisor = false }
             if to != nil { declinedBy = nil }
         case .queueChanged(let from, let to):
             queue = to.id
@@ -369,7 +370,10 @@ extension CaseRecord {
         if to != .new && to != .assigned || action == .takeBack { moved = nil }
         // Keep the escalation while the case is only offered to an agent, who may decline. Clear it
         // when work starts.
-        if to != .escalated && to != .assigned { escalation = nil }
+        if to != .escalated && to != .assigned {
+            isWithSupervisor = isForSupervisors && ownerRole == .supervisor
+            escalation = nil
+        }
         // A case that loses its owner rejoins the queue, ordered by when the customer began waiting
         // for a reply. A case that an agent merely declined keeps its old position.
         if !to.hasOwner && to.isLive && from.hasOwner && action != .decline {
@@ -489,11 +493,18 @@ extension CaseRecord {
 }
 
 extension ActionName {
+    /// True for the actions with which staff work on a case, and so claim it.
+    var isWork: Bool {
+        switch self {
+        case .comment, .scheduleReply, .requestInfo, .park, .waitForExternal, .proposeSolution: true
+        default: false
+        }
+    }
+
     /// True if the action starts work on a case whose status it changes, even though the new status
-    /// is pending or resolved instead of open.
+    /// is parked, pending or resolved instead of open.
     func skipsOpen(from status: CaseStatus) -> Bool {
-        (self == .comment || self == .proposeSolution)
-            && (status == .new || status == .escalated || status == .assigned)
+        isWork && (status == .new || status == .escalated || status == .assigned)
     }
 
     /// True if the action only annotates the case. Such an action does not cause a version conflict

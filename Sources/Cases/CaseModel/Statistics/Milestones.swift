@@ -35,9 +35,14 @@ extension CaseRecord {
             mark(as: .furtherContact)
         }
         if reopenCount > before.reopenCount { reach(.reopened, by: before.owner) }
-        if action == .thanks, milestones[.thanked] == nil { reach(.thanked, by: actor.id) }
+        let isSilent = action == .proposeSolution && !events.contains(where: \.isPublicText)
+        // "No reply needed": the case has had neither a reply nor a call, or its resolution stands.
+        let isSetAside = isSilent && !isAnswered && calls == nil
+        if isSetAside || isSilent && milestones[.resolved] != nil, milestones[.thanked] == nil {
+            reach(.thanked, by: actor.id)
+        }
         if let survey, before.survey == nil { reach(.rated, by: owner, survey.rating) }
-        recordStatus(since: before, action)
+        recordStatus(since: before, action, isSetAside: isSetAside)
         let isResolution = recordResolution(since: before, action)
         let target: Milestone.Kind =
             before.answers == 0 ? .firstResponseTarget : .nextResponseTarget
@@ -75,7 +80,11 @@ extension CaseRecord {
         }
     }
 
-    private mutating func recordStatus(since before: CaseRecord, _ action: ActionName) {
+    private mutating func recordStatus(
+        since before: CaseRecord,
+        _ action: ActionName,
+        isSetAside: Bool
+    ) {
         if status.isLive {
             withdraw(.leftBacklog)
             withdraw(.setAside)
@@ -84,7 +93,7 @@ extension CaseRecord {
         if before.version > 0, before.status.isLive {
             reach(.leftBacklog, by: owner, before.status.rawValue)
         }
-        if action == .merge || action == .thanks && answers == 0 && milestones[.resolved] == nil {
+        if action == .merge || isSetAside {
             mark(as: .setAside, action == .merge ? 1 : 0)
         } else if status == .closed, before.statusOutsideTrash != .closed {
             reach(.closed, by: owner)

@@ -96,7 +96,8 @@ extension DispatchCase {
             isRinging: record.isRinging,
             escalationTarget: record.escalation?.target,
             declinedBy: record.declinedBy,
-            ringsUntil: record.ringsUntil
+            ringsUntil: record.ringsUntil,
+            isChat: record.isLiveChat || record.isExternalChat
         )
     }
 
@@ -114,7 +115,8 @@ extension DispatchCase {
             isRinging: item.after.isRinging,
             escalationTarget: item.after.escalationTarget,
             declinedBy: item.action == .decline ? item.before?.owner : nil,
-            ringsUntil: item.after.ringsUntil
+            ringsUntil: item.after.ringsUntil,
+            isChat: item.after.isLiveChat || item.after.isExternalChat
         )
     }
 }

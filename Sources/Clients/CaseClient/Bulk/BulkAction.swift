@@ -8,9 +8,10 @@ public enum BulkAction: Sendable, Hashable {
     case macro(text: String, steps: MacroSteps = MacroSteps(), keepOpen: Bool = false)
     /// Writes an internal note.
     case note(String)
-    /// Takes the cases that wait in a queue.
+    /// Takes the cases that no person has accepted.
     case assignToMe
-    /// Gives the cases to an agent. A supervisor can give any live case, and an agent their own.
+    /// Gives the cases to an agent. A supervisor can give any live case, and an agent their own
+    /// and those that no person has accepted.
     case assign(to: String)
     /// Closes the cases with these close notes.
     case close(notes: String)

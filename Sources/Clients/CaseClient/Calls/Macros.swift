@@ -99,22 +99,12 @@ private struct MacroRun {
         if version != nil { version = receipt.version }
     }
 
-    /// Sets the case to pending. Only a case in progress takes a question, so an offered one is
-    /// accepted first, and an unassigned one taken. Any other gets a plain reply.
+    /// Sets the case to pending. One that is pending or resolved already gets a plain reply.
     mutating func ask(
         _ question: CaseOperation,
         or reply: CaseOperation
     ) async throws(CaseClientError) {
         guard let refusal = try await wrongStatus(of: question) else { return }
-        for (start, part) in [(CaseOperation.assignToMe, "take"), (.accept, "accept")] {
-            do {
-                try await send(start, part)
-            } catch {
-                guard error.isFinal, error.kind != .staleVersion else { throw error }
-                continue
-            }
-            return try await send(question, "question")
-        }
         try await send(reply, "reply")
         guard result.receipt?.status != .pending else { return }
         result.refusals.append(.init(step: .status(.pending), error: refusal))

@@ -12,9 +12,9 @@ import Foundation
 extension CaseOperation {
     /// Reply to the customer.
     ///
-    /// If the case waits in a queue, you become its owner, even above your case limit. The owner's
-    /// reply sets the case to pending, unless the queue or the reply says to keep it open. The email
-    /// also goes to everyone on the customer's Cc list.
+    /// If no person has accepted the case, you become its owner, even above your case limit. A reply
+    /// sets the case to pending, unless the queue or the reply says to keep it open. The email also
+    /// goes to everyone on the customer's Cc list.
     public static func comment(_ text: String) -> CaseOperation {
         CaseOperation(.comment(.with {
             $0.text = text
@@ -98,7 +98,8 @@ extension CaseOperation {
 
     /// Assign a case to yourself and start work on it.
     ///
-    /// A case can be taken from its queue, from an AI agent, or from a colleague who is offline.
+    /// A case can be taken from its queue, from an AI agent, or from a colleague who has not accepted
+    /// it or is offline.
     public static func takeOver(from: String) -> CaseOperation {
         CaseOperation(.assignToMe(.with {
             $0.from = from
@@ -115,7 +116,7 @@ extension CaseOperation {
         }))
     }
 
-    /// Transfer your case to another agent.
+    /// Transfer a case to another agent.
     public static func transfer(toAgent agent: String, reason: String = "") -> CaseOperation {
         CaseOperation(.transferToAgent(.with {
             $0.agent = agent
@@ -161,7 +162,8 @@ extension CaseOperation {
 
     /// Resolve a case; the customer can object during the reopen window.
     ///
-    /// If the case waits in a queue, you become its owner, even above your case limit.
+    /// Without a message nothing is sent. If no person has accepted the case, you become its owner,
+    /// even above your case limit.
     public static func proposeSolution(note: String = "", message: String = "") -> CaseOperation {
         CaseOperation(.proposeSolution(.with {
             $0.note = note
@@ -185,16 +187,10 @@ extension CaseOperation {
         }))
     }
 
-    /// Resolve a case whose last message needs no reply, such as a thank-you.
-    ///
-    /// This works if the customer wrote after a solution and staff have not replied since, and on a
-    /// follow-up case without a reply. Nothing is sent. The reopen window starts again.
-    public static let thanks = CaseOperation(.thanks(.init()))
-
     /// Mark the customer's comment on an accepted solution as read.
     public static let markRead = CaseOperation(.markRead(.init()))
 
-    /// Reopen a resolved case.
+    /// Reopen a resolved case; it returns to its owner.
     public static func reopen(reason: String = "") -> CaseOperation {
         CaseOperation(.reopen(.with {
             $0.reason = reason
@@ -373,8 +369,6 @@ extension CaseOperation {
             self = .acceptSolution(saying: value("text"))
         case "reject-solution":
             self = .rejectSolution(reason: value("reason"))
-        case "thanks":
-            self = .thanks
         case "mark-read":
             self = .markRead
         case "reopen":

@@ -117,8 +117,7 @@ struct Composer: Component {
             let label = t("Send and resolve")
             let attributes: HTML = """
                 class="as-reply" data-key="Ctrl Shift Enter" title="\(label) (Ctrl Shift Enter)" data-next \
-                data-advice="\(t("To resolve this case, send your reply with “\(label)”."))"\
-                \(record.messageIsOptional ? "" : " data-required")
+                data-advice="\(t("To resolve this case, send your reply with “\(label)”."))"
                 """
             buttons.append(button(.resolve, label, attributes))
         }

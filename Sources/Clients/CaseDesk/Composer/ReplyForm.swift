@@ -92,14 +92,6 @@ struct ReplyForm: Sendable {
         if !collides, !opened.record.actions.contains(step.action) {
             form.reject("", form.t.words(for: .wrongStatus))
         }
-        if stepsToRun.status == .resolved, !hasText, !opened.record.messageIsOptional,
-            opened.record.status != .resolved
-        {
-            form.reject(
-                "text",
-                form.t("Write a reply to the customer before you resolve this case.")
-            )
-        }
     }
 
     mutating func reject(_ error: CaseClientError) {

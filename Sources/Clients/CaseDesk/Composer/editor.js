@@ -230,15 +230,15 @@ document.addEventListener("click", event => {
   openReplies(field, field.selectionEnd);
 });
 
-// "Resolve" sends nothing. If there is a reply to send, or the customer needs one, it leads to "Send and resolve".
+// "Resolve" sends nothing. If there is a reply to send, it leads to "Send and resolve".
 document.addEventListener("click", event => {
   const form = composer(), button = form?.querySelector("[value=resolve]");
   if (!button || !event.target.closest("button")?.closest("[data-resolve]")) return;
   const { kind, text, other } = form.elements, isReply = kind.value === "reply";
   const isWritten = (isReply ? text : other).value.trim() || isReply && filesOf(form).length;
-  if (!isWritten && !("required" in button.dataset)) return;
+  if (!isWritten) return;
   event.preventDefault();
   form.querySelector("#as-reply").click();
   say(button.dataset.advice);
-  (isWritten ? button : text).focus();
+  button.focus();
 });

@@ -72,13 +72,11 @@ struct ActionBar: Component {
         if isTransfer, record.actions.contains(button.action) {
             return t("There is no other queue or teammate to transfer it to.")
         }
-        if record.actions.contains("accept") { return t("Accept the case first.") }
-        return switch record.status {
-        case .new, .escalated: t("Assign the case to yourself first.")
-        case .assigned, .open, .parked, .pending:
-            record.actions.contains("propose-solution")
-                ? t.words(for: .wrongStatus) : t.words(for: .notOwner)
-        default: t.words(for: .wrongStatus)
+        let isLive = record.stage != .done
+        guard isLive, button.action != "park" || record.status != .parked else {
+            return t.words(for: .wrongStatus)
         }
+        if record.actions.contains("propose-solution") { return t.words(for: .notOwner) }
+        return t.words(for: record.actions.contains("note") ? .needsSupervisor : .wrongTeam)
     }
 }

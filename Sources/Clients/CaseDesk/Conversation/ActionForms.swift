@@ -43,9 +43,11 @@ struct ActionForms {
             && (!button.fields.contains(.agent) || !agents.isEmpty)
     }
 
-    /// True if no colleague owns the case, or if its owner is offline or an AI agent.
+    /// True if no colleague has accepted the case, or if its owner is offline or an AI agent.
     private var mayTake: Bool {
-        guard let owner = content.colleagues.first(where: { $0.name == record.owner }) else {
+        guard record.status != .assigned,
+            let owner = content.colleagues.first(where: { $0.name == record.owner })
+        else {
             return true
         }
         return owner.role == .aiAgent || owner.presence == .offline
@@ -67,10 +69,10 @@ struct ActionForms {
 
     /// The other queues, and the teammates of the case's team. See `ActionRequest`.
     private var transferChoices: [Field.Option] {
-        // A case without an owner can't be transferred to a teammate, but a supervisor can assign it.
-        let kind = record.actions.contains("transfer-to-agent") ? "agent" : "assign"
+        // A supervisor assigns a case without an owner, so that it counts as no transfer.
+        let kind = record.owner.isEmpty && record.actions.contains("reassign") ? "assign" : "agent"
         let teammates =
-            kind == "agent" || record.actions.contains("reassign")
+            record.actions.contains("transfer-to-agent")
             ? agents.filter { $0.teams.contains(record.team) } : []
         return queues.map { ("queue.\($0.name)", t("Queue: \($0.title)")) }
             + teammates.map { ("\(kind).\($0.name)", $0.title) }
@@ -84,11 +86,9 @@ struct ActionForms {
 
     private func id(of button: ActionButton) -> String { "do-\(button.action)" }
 
-    /// The menu's second way to resolve an answered case, which takes a resolution note.
+    /// The menu's second way to resolve a case, which takes a resolution note.
     var resolveWithNote: [HTML] {
-        guard var button = ActionButton.named("propose-solution"), offers(button),
-            record.messageIsOptional
-        else { return [] }
+        guard var button = ActionButton.named("propose-solution"), offers(button) else { return [] }
         (button.label, button.key, button.fields) = (Phrase("Resolve with a note"), "", [.note])
         return [html(button, id: Self.noteFormID, path: "propose-solution?note")]
     }

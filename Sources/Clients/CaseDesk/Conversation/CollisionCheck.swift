@@ -5,7 +5,8 @@ import WebPages
 ///
 /// Only changes made after the user began typing count. The user's own changes are ignored, and so
 /// are customer messages that the user has seen on screen. A colleague's reply always counts,
-/// because two replies may contradict each other.
+/// because two replies may contradict each other. Automatic assignment and an AI agent's escalation
+/// do not count, because the case goes to whoever works on it.
 struct CollisionCheck {
     /// The case version at which typing began.
     let begun: UInt64
@@ -22,16 +23,20 @@ struct CollisionCheck {
         begun = UInt64(form["version"]) ?? 0
         seen = UInt64(form["seen"]) ?? 0
         isWritten =
-            ["thanks", "propose-solution"].contains(action)
-            || ActionButton.named(action)?.fields.isEmpty != true
+            action == "propose-solution" || ActionButton.named(action)?.fields.isEmpty != true
         self.writer = writer
     }
 
     func contains(_ entry: CaseEntry) -> Bool {
         guard entry.version > begun, entry.actor != writer else { return false }
-        let isTransition = [.status, .assignment].contains(entry.kind) && entry.to != writer
+        // An assignment has an entry of its own, and a declined case is free for anybody.
+        let isOffer = entry.to == CaseStatus.assigned.label || entry.action == "decline"
+        let isTransition =
+            entry.kind == .assignment
+            ? !entry.to.isEmpty && entry.to != writer : entry.kind == .status && !isOffer
         switch entry.role {
-        case .agent, .supervisor, .aiAgent:
+        case .aiAgent: return isWritten && entry.kind == .comment
+        case .agent, .supervisor:
             // The user must see a change of requester before submitting. Otherwise their reply
             // could go to the wrong customer.
             let isExchange = entry.kind == .field && entry.field == "requester"
@@ -44,7 +49,6 @@ struct CollisionCheck {
         case .intake:
             return entry.version > seen && isWritten && entry.kind == .comment
                 && !entry.from.isEmpty
-        case .system: return entry.kind == .assignment && !entry.to.isEmpty && isTransition
         default: return false
         }
     }

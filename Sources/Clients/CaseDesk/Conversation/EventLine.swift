@@ -109,7 +109,6 @@ struct EventLine {
         case .noAnswer where entry.to != CaseStatus.escalated.label:
             t.markup("Resumed because no reply came")
         case .proposeSolution: t.markup("Resolved by \(actor)")
-        case .thanks: t.markup("Resolved without a reply by \(actor)")
         case .acceptSolution: t.markup("Solution accepted by \(actor)")
         case .rejectSolution: t.markup("Solution rejected by \(actor)")
         case .reopen: t.markup("Reopened by \(actor)")

@@ -21,12 +21,7 @@ struct RefusalNotice: Component {
             return #"<div id="notice" role="alert" hidden></div>"#
         }
         let error = rejection.error
-        let needsReply =
-            rejection.action == "propose-solution" && error.kind == .missing
-            && error.field == "message"
-        let words =
-            needsReply
-            ? t("Write a reply to the customer before you resolve this case.") : t.refusal(error)
+        let words = t.refusal(error)
         let check = CollisionCheck(rejection.form, for: rejection.action, by: session.me.name)
         let text =
             error.kind == .staleVersion ? collision(check, anyway(rejection)) : "<b>\(words)</b>"

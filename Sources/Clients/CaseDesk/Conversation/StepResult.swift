@@ -37,7 +37,7 @@ struct StepResult: Component {
         let owner = record.flatMap { $0.owner.isEmpty ? nil : content.name(of: $0.owner) }
         let queue = record.map { content.allQueues.title(of: $0.queue) }
         return switch ActionName(label: done) {
-        case .proposeSolution, .thanks: (t("Case resolved"), "reopen")
+        case .proposeSolution: (t("Case resolved"), "reopen")
         case .park: (t("Case parked"), "resume")
         case .waitForExternal: (t("Waiting on a third party"), "resume")
         case .transferToQueue:

@@ -253,6 +253,8 @@ struct DashboardPage {
         case .absent: t("No agent is available")
         case .full: t("All agents are at their maximum")
         case .keptForChat: t("The remaining capacity is kept for chats")
+        case .unaccepted: t("Each agent has three cases that they have not accepted")
+        case .chatsOnly: t("This queue auto-assigns chats only")
         case .offers: t("Each agent has an offer to accept")
         case .declined: t("Just offered to every free agent")
         case nil: ""

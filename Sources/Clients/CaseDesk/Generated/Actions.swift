@@ -7,7 +7,6 @@ extension ActionButton {
         ActionButton(action: "take-back", label: Phrase("Take back"), icon: .undo, key: "", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "undo-merge", label: Phrase("Undo merge"), icon: .undo, key: "", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "accept", label: Phrase("Accept"), icon: .check, key: "A", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
-        ActionButton(action: "thanks", label: Phrase("No reply needed"), icon: .solved, key: "Y", fields: [], isNext: true, opensNextCase: true, actsAtOnce: false),
         ActionButton(action: "reopen", label: Phrase("Reopen"), icon: .undo, key: "O", fields: [.reason], isNext: true, opensNextCase: false, actsAtOnce: true),
         ActionButton(action: "assign-to-me", label: Phrase("Assign to me"), icon: .person, key: "A", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),
         ActionButton(action: "mark-read", label: Phrase("Mark as read"), icon: .check, key: "A", fields: [], isNext: true, opensNextCase: false, actsAtOnce: false),

@@ -37,7 +37,7 @@ struct CaseRow {
         let isOurs = record.lastMessage != nil && !last.customers && !isOthers
         // After our reply, only a rejection or a bounce makes the customer wait without a message.
         let isBack = isOurs && record.status == .open && record.stage == .toAnswer
-        let isRejected = isBack && record.reopenCount > 0 && !record.messageIsOptional
+        let isRejected = isBack && record.isRejected
         // The AI agent's message is no first response, so a person who takes over has yet to answer.
         let hasBounced = isBack && last.from != PrincipalID.assistant.rawValue
         let bounced: HTML = #"<span class="late">\#(t("Not delivered"))</span> · "#

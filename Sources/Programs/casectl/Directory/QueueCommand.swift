@@ -30,7 +30,7 @@ private struct QueueOptions: EntryOptions {
     @Option(help: "An email address, number or widget whose contacts wait here. Repeatable.")
     var address: [String] = []
 
-    @Flag(inversion: .prefixedNo, help: "The owner's reply sets the case to pending. Default: yes.")
+    @Flag(inversion: .prefixedNo, help: "A reply sets the case to pending. Default: yes.")
     var commentPends: Bool?
 
     @Flag(inversion: .prefixedNo, help: "Acknowledge each email that opens a case.")
@@ -41,6 +41,9 @@ private struct QueueOptions: EntryOptions {
 
     @Option(help: "Offer cases only to agents with this skill. Repeatable.")
     var skill: [String] = []
+
+    @Flag(inversion: .prefixedNo, help: "Auto-assign chats only. Agents take the other cases.")
+    var chatsOnly: Bool?
 
     @Option(help: "How long a chat rings at one agent, as 30s. Default: 1m.")
     var offerTime: String?
@@ -144,6 +147,7 @@ private struct QueueOptions: EntryOptions {
         if let acknowledge { entry.acknowledges = acknowledge }
         if let signature { entry.signature = signature }
         if !skill.isEmpty { entry.skills = skill.given }
+        if let chatsOnly { entry.chatsOnly = chatsOnly }
         if let offerTime { entry.offerTime = offerTime }
         if let aiAgent { entry.aiAgent = aiAgent }
         if let aiFirst { entry.aiFirst = aiFirst }

@@ -7,7 +7,7 @@ extension CaseCommand {
     static let verbs = [
         CommandGroup(name: "Write", subcommands: [CommentVerb.self, ScheduleReplyVerb.self, SendScheduledReplyVerb.self, CancelScheduledReplyVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
         CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
-        CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, ThanksVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
+        CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, MarkSpamVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
         CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, MergeVerb.self, UndoMergeVerb.self, ReviewVerb.self])
     ]
@@ -37,7 +37,6 @@ extension CaseCommand {
         "case resolve --file": "--attach",
         "case resolve --message": "--text",
         "case reject-solution --reason": "--text",
-        "case thanks": "no-reply-needed",
         "case reopen --reason": "--text",
         "case close --notes": "--text",
         "case delete --reason": "--text",
@@ -55,7 +54,7 @@ extension CommentVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "comment",
         abstract: "Reply to the customer.",
-        discussion: "If the case waits in a queue, you become its owner, even above your case limit. The owner's reply sets the case to pending, unless the queue or the reply says to keep it open. The email also goes to everyone on the customer's Cc list.\n\nEXAMPLES\n  casectl case comment ID \"We are looking into it\"\n  casectl case comment ID Done --cc caretaker@example.net\n  casectl case comment ID \"I will check and get back to you\" --keep-open\n  casectl case comment ID - < answer.txt"
+        discussion: "If no person has accepted the case, you become its owner, even above your case limit. A reply sets the case to pending, unless the queue or the reply says to keep it open. The email also goes to everyone on the customer's Cc list.\n\nEXAMPLES\n  casectl case comment ID \"We are looking into it\"\n  casectl case comment ID Done --cc caretaker@example.net\n  casectl case comment ID \"I will check and get back to you\" --keep-open\n  casectl case comment ID - < answer.txt"
     )
     static let textHelp = "The text."
     static let isTextRequired = true
@@ -230,7 +229,7 @@ extension AssignToMeVerb {
     static let configuration = CommandConfiguration(
         commandName: "assign-to-me",
         abstract: "Assign a case to yourself and start work on it.",
-        discussion: "A case can be taken from its queue, from an AI agent, or from a colleague who is offline."
+        discussion: "A case can be taken from its queue, from an AI agent, or from a colleague who has not accepted it or is offline."
     )
 }
 
@@ -264,7 +263,7 @@ struct TransferToQueueVerb: CaseVerb, TextCommand {
 struct TransferToAgentVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "transfer-agent",
-        abstract: "Transfer your case to another agent."
+        abstract: "Transfer a case to another agent."
     )
     static let textHelp = "The reason. May be empty."
     static let isTextRequired = false
@@ -364,7 +363,7 @@ struct ProposeSolutionVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "resolve",
         abstract: "Resolve a case; the customer can object during the reopen window.",
-        discussion: "If the case waits in a queue, you become its owner, even above your case limit.\n\nEXAMPLES\n  casectl case resolve ID \"We have changed the fuse.\"\n  casectl case resolve ID \"It works again.\" --note \"Fuse 3\""
+        discussion: "Without a message nothing is sent. If no person has accepted the case, you become its owner, even above your case limit.\n\nEXAMPLES\n  casectl case resolve ID \"We have changed the fuse.\"\n  casectl case resolve ID \"It works again.\" --note \"Fuse 3\""
     )
     static let textHelp = "The message to the customer. It is required if the customer has had no reply yet, in writing or by phone. It is also required if their last message rejected a solution."
     static let isTextRequired = false
@@ -410,18 +409,6 @@ struct RejectSolutionVerb: CaseVerb, TextCommand {
     }
 }
 
-struct ThanksVerb: CaseVerb {
-    static let configuration = CommandConfiguration(
-        commandName: "no-reply-needed",
-        abstract: "Resolve a case whose last message needs no reply, such as a thank-you.",
-        discussion: "This works if the customer wrote after a solution and staff have not replied since, and on a follow-up case without a reply. Nothing is sent. The reopen window starts again."
-    )
-    @OptionGroup var target: VerbOptions
-    func action() throws -> CaseOperation {
-        .thanks
-    }
-}
-
 struct MarkReadVerb: CaseVerb {
     static let configuration = CommandConfiguration(
         commandName: "mark-read",
@@ -436,7 +423,7 @@ struct MarkReadVerb: CaseVerb {
 struct ReopenVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "reopen",
-        abstract: "Reopen a resolved case."
+        abstract: "Reopen a resolved case; it returns to its owner."
     )
     static let textHelp = "The reason. May be empty."
     static let isTextRequired = false

@@ -736,6 +736,7 @@ extension Queue: JSONConvertible {
             "acknowledges": acknowledges,
             "signature": JSONValue.optional(signature),
             "skills": skills,
+            "chats_only": chatsOnly,
             "offer_time": offerTime,
             "ai_agent": aiAgent,
             "ai_first": aiFirst,

@@ -71,6 +71,8 @@ extension BoardLine {
         case .absent: "nobody is there who takes cases"
         case .full: "all have their maximum"
         case .keptForChat: "the remaining capacity is kept for chats"
+        case .unaccepted: "each has three cases that they have not accepted"
+        case .chatsOnly: "the queue auto-assigns chats only"
         case .offers: "a chat rings at each of them"
         case .declined: "just offered to all who are free"
         }

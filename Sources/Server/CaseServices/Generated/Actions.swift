@@ -34,7 +34,6 @@ extension ExecuteRequest {
         case .proposeSolution(let body): .proposeSolution(note: body.note, message: body.message)
         case .acceptSolution(let body): .acceptSolution(words: body.text)
         case .rejectSolution(let body): .rejectSolution(reason: body.reason)
-        case .thanks: .thanks
         case .markRead: .markRead
         case .reopen(let body): .reopen(reason: body.reason)
         case .close(let body): .close(notes: body.text)

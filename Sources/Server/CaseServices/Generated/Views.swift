@@ -28,6 +28,7 @@ extension Case {
         self.queuedAtMs = value.queuedAt.rawValue
         if let item = value.parkedReason { self.parkedReason = item }
         if let item = value.resolvedAt { self.resolvedAtMs = item.rawValue }
+        self.isRejected = value.isRejected
         self.number = value.number
         if let item = value.lastMessage { self.lastMessage = .init(item) }
         if let item = value.dueAt { self.dueAtMs = item.rawValue }

@@ -179,7 +179,7 @@ extension SettingsData {
         [
             Property(
                 name: "pends",
-                label: t("Set a case to Pending when its owner replies"),
+                label: t("Set a case to Pending after a reply"),
                 control: Toggle(),
                 apiNames: ["comment_pends"],
                 read: { $0.commentPends != false ? "true" : "" },
@@ -197,6 +197,12 @@ extension SettingsData {
 
     private var assignment: [Property<Queue>] {
         [
+            Property(
+                "chats-only",
+                t("Auto-assign chats only"),
+                \.chatsOnly,
+                hint: t("Other cases wait under Unassigned until an agent takes them.")
+            ),
             skills(
                 t("Required skills"),
                 \.skills,

@@ -22,7 +22,6 @@ extension Case {
             + (record.mergedInto.map { [CaseLinkRecord(kind: .mergedInto, other: $0)] } ?? [])
         links += merges.map { CaseLink($0) }
         noAnswer = record.isUnanswered
-        messageIsOptional = record.needsNoMessage
         if record.lastMessage?.isCustomers == true { lastMessage?.customers = true }
         answerDueMs = record.slaDueAt(.answer)?.rawValue ?? 0
         solutionDueMs = record.slaDueAt(.solution)?.rawValue ?? 0

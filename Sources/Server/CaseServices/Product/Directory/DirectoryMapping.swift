@@ -105,6 +105,7 @@ extension Queue {
         commentPends = !queue.keepsOpen
         signature = queue.signature
         skills = queue.requiredSkills
+        chatsOnly = queue.assignsChatsOnly
         offerTime = "\(queue.offerTime)"
         aiAgent = queue.hasAssistant
         aiFirst = queue.isAIFirst

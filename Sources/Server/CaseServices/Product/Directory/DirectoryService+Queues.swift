@@ -45,7 +45,8 @@ extension DirectoryService {
                 overrides: try overrides(of: found),
                 absentTime: absentTime,
                 helpers: found.helpers.map { PrincipalID($0) },
-                hasAssistant: found.aiAgent
+                hasAssistant: found.aiAgent,
+                assignsChatsOnly: found.chatsOnly
             )
         )
     }

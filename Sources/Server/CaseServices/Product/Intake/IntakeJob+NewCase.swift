@@ -53,11 +53,12 @@ extension IntakeJob {
             senders: isFollowUp ? ended?.senders ?? [] : [],
             isSample: contact.isSample
         )
+        if isFollowUp, let ended { new.follow(ended, context.system.machine.state) }
         // A second queue's copy of an email exists to reach that queue.
-        var chosen: ChosenValues = isRoutedByAddress && sibling == nil ? [] : .queue
+        var chosen: ChosenValues = isRoutedByAddress && sibling == nil && !isFollowUp ? [] : .queue
         if answersOurEmail { chosen.insert(.notSpam) }
         let outcome = await context.runTriggers(on: &new, saying: contact.text, keeping: chosen)
-        if customer == nil, new.spam == nil {
+        if !isFollowUp, new.spam == nil {
             new.acknowledgement = await acknowledgement(of: new, outcome.acknowledgement)
         }
         return context.command(intakeActor, target: nil, action: .create(new))

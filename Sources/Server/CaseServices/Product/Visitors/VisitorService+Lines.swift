@@ -126,8 +126,8 @@ extension VisitorService {
                 signedAs: old.visitor?.signedAs ?? "",
                 state
             )
-            new.links = [CaseLinkRecord(kind: .followUpOf, other: closed)]
-            await context.runTriggers(on: &new)
+            new.follow(old, state)
+            await context.runTriggers(on: &new, keeping: .queue)
             // A new question after "That helped" is for the AI agent again.
             if old.owner == .assistant, state.assistantServes(new.queue.id),
                 ChatTitle.of(message.text) != nil, new.triggerRun?.noAssistant != true
