@@ -32,7 +32,7 @@ def check_that_customers_get_what_public_articles_alone_give(node):
     assert names(suggest(question)) == []
     add_articles(node)
     before = suggest(question, token=ann)
-    assert names(before)[0] == "returns" and before["scoring"] == "pieces" and before["threshold"] == 0.2
+    assert names(before)[0] == "returns" and before["scoring"] == "pieces"
     assert names(suggest("xqzt blorf")) == []
 
     node.ctl("article", "add", "limits", "--title", "The limit for a refund")
@@ -47,10 +47,9 @@ def check_that_customers_get_what_public_articles_alone_give(node):
     with pytest.raises(Refused, match="staff"):
         suggest("--case", case, token=ann)
 
-    node.ctl("settings", "set", "ai-threshold", ".125")
     rows = "topic\ttext\nreturns\tsend it back\ndelivery\tparcel arrives\nlimits\tthree days\n-\tDelivery times\ngone\tzzz\n"
     result = node.ctl("assistant", "evaluate", "-", given=rows)[0]
-    assert [result[key] for key in ("first", "three", "with_article", "threshold", "answered", "right")] == [66.7, 66.7, 3, 0.125, 80, 50]
+    assert [result[key] for key in ("first", "three", "with_article", "offered_in_vain")] == [66.7, 66.7, 3, 50]
     with pytest.raises(Refused, match="staff"):
         node.ctl("assistant", "evaluate", "-", given=rows, token=ann)
 
@@ -64,12 +63,11 @@ def check_that_embeddings_are_mixed_in_while_their_endpoint_works(node):
 
     plain = suggest()
     with ScriptedModel() as model:
-        node.ctl("settings", "set", "ai-threshold-mixed", "0.3")
         node.ctl("settings", "set", "embedding-url", model.url)
         result = node.ctl("assistant", "evaluate", "-", given="topic\ttext\ndelivery\tmy parcel\n")[0]
-        assert (result["scoring"], result["threshold"], result["first"]) == ("mixed", 0.3, 100)
+        assert (result["scoring"], result["first"]) == ("mixed", 100)
         mixed = until("the scores are mixed", lambda: (found := suggest())["scoring"] == "mixed" and found)
-        assert names(mixed)[0] == "delivery" and mixed["lead"] != plain["lead"]
+        assert names(mixed)[0] == "delivery" and mixed["articles"][0]["score"] != plain["articles"][0]["score"]
         model.fault = "silent"
         assert suggest() == plain
 

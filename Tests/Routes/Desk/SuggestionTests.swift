@@ -1,3 +1,4 @@
+import CaseClient
 import TestTraits
 import Testing
 
@@ -28,6 +29,28 @@ import Testing
                 as: office.eva,
                 refuses: "internal"
             )
+        }
+    }
+
+    @Test func onlyTheCustomersWordsAreMatchedAndInTheirLanguage() async throws {
+        try await withOffice { office, node in
+            let outbox = try await office.openOutbox()
+            try await node.ctl("settings set acknowledge on")
+            try await node.ctl("article add wifi --title 'Restart the router' --written-in en")
+            try await node.ctl("article add natet --title 'Starta om din router' --written-in sv")
+            try await node.ctl(
+                "article add ours --title 'We have received your message, and will reply soon'"
+            )
+            func suggested(_ subject: String, _ text: String) async throws -> [String] {
+                let id = try await office.mail(subject, text: text)
+                var request = SuggestRequest()
+                request.caseID = try CaseID(checking: id)
+                return try await office.eva.assistant.suggest(request).articles.map(\.id)
+            }
+            check(try await suggested("Router", "How can I restart the router?"), is: ["wifi"])
+            try await outbox.email { _ in true }
+            check(try await suggested("Router", "Hur kan jag starta om min router?"), is: ["natet"])
+            check(try await suggested("Hello", "Hi, can you help me?"), is: [])
         }
     }
 }

@@ -44,14 +44,11 @@ public struct SuggestRequest: Hashable, Sendable, CallMessage {
 
 /// The articles that match a question.
 public struct Suggestions: Hashable, Sendable, CallMessage {
-    /// The best article first. Empty if no article resembles the question.
+    /// The best article first. Empty for a greeting, and if no article in the question's language
+    /// resembles it enough.
     public var articles: [Suggestion] = []
-    /// The best article's score minus the second's, in thousandths. It measures the confidence.
-    public var lead: UInt32 = 0
     /// The way in which the scores were computed.
     public var scoring: Scoring?
-    /// The lead from which the AI agent answers, for this way of scoring, in thousandths.
-    public var threshold: UInt32 = 0
     /// For a case: the customer's words that were matched, without quoted mail or signature.
     public var question: String = ""
     /// The number of articles that were compared.
@@ -62,22 +59,18 @@ public struct Suggestions: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(6, self.articleCount)
         writer.plain(5, self.question)
-        writer.plain(4, self.threshold)
         writer.optional(3, self.scoring)
-        writer.plain(2, self.lead)
         writer.repeated(1, self.articles)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.articles = try reader.repeated(1)
-        self.lead = try reader.plain(2)
         self.scoring = try reader.known(3)
-        self.threshold = try reader.plain(4)
         self.question = try reader.plain(5)
         self.articleCount = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles", 2: "lead", 3: "scoring", 4: "threshold", 5: "question", 6: "article_count"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles", 3: "scoring", 5: "question", 6: "article_count"] }
 }
 
 /// An article that matches a question.
@@ -153,7 +146,7 @@ public struct EvaluateRequest: Hashable, Sendable, CallMessage {
 public struct KnownQuestion: Hashable, Sendable, CallMessage {
     /// The question, as in `SuggestRequest.text`.
     public var text: String = ""
-    /// The right article's ID. If no article has it, every answer to the question is wrong.
+    /// The right article's ID. If no article has it, no suggestion is right.
     public var article: String = ""
 
     public init() {}
@@ -177,8 +170,6 @@ public struct EvaluateResponse: Hashable, Sendable, CallMessage {
     public var outcomes: [QuestionOutcome] = []
     /// The way in which the scores were computed.
     public var scoring: Scoring?
-    /// The lead from which the AI agent answers, for this way of scoring, in thousandths.
-    public var threshold: UInt32 = 0
     /// The number of articles.
     public var articleCount: UInt32 = 0
     /// True if an embedding endpoint is set.
@@ -195,7 +186,6 @@ public struct EvaluateResponse: Hashable, Sendable, CallMessage {
         writer.plain(6, self.embeddingsMissing)
         writer.plain(5, self.hasEndpoint)
         writer.plain(4, self.articleCount)
-        writer.plain(3, self.threshold)
         writer.optional(2, self.scoring)
         writer.repeated(1, self.outcomes)
     }
@@ -203,14 +193,13 @@ public struct EvaluateResponse: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.outcomes = try reader.repeated(1)
         self.scoring = try reader.known(2)
-        self.threshold = try reader.plain(3)
         self.articleCount = try reader.plain(4)
         self.hasEndpoint = try reader.plain(5)
         self.embeddingsMissing = try reader.plain(6)
         self.endpointError = try reader.plain(7)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "outcomes", 2: "scoring", 3: "threshold", 4: "article_count", 5: "has_endpoint", 6: "embeddings_missing", 7: "endpoint_error"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "outcomes", 2: "scoring", 4: "article_count", 5: "has_endpoint", 6: "embeddings_missing", 7: "endpoint_error"] }
 }
 
 /// The place that a question's right article got.
@@ -219,13 +208,13 @@ public struct QuestionOutcome: Hashable, Sendable, CallMessage {
     public var hasArticle: Bool = false
     /// The right article's place among the suggestions, from 1 to 3. 0 if it is not among them.
     public var place: UInt32 = 0
-    /// As `Suggestions.lead`.
-    public var lead: UInt32 = 0
+    /// True if the question got any suggestion.
+    public var isOffered: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.lead)
+        writer.plain(3, self.isOffered)
         writer.plain(2, self.place)
         writer.plain(1, self.hasArticle)
     }
@@ -233,10 +222,10 @@ public struct QuestionOutcome: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.hasArticle = try reader.plain(1)
         self.place = try reader.plain(2)
-        self.lead = try reader.plain(3)
+        self.isOffered = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "has_article", 2: "place", 3: "lead"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "has_article", 2: "place", 3: "is_offered"] }
 }
 
 /// A case to draft a reply for.

@@ -1352,9 +1352,7 @@ field SuggestRequest 3 limit limit uint32 plain
 field SuggestRequest 4 public_only publicOnly bool plain
 field SuggestRequest 5 with_text withText bool plain
 field Suggestions 1 articles articles Suggestion repeated
-field Suggestions 2 lead lead uint32 plain
 field Suggestions 3 scoring scoring Scoring plain
-field Suggestions 4 threshold threshold uint32 plain
 field Suggestions 5 question question string plain
 field Suggestions 6 article_count articleCount uint32 plain
 field Suggestion 1 id id string plain
@@ -1371,14 +1369,13 @@ field KnownQuestion 1 text text string plain
 field KnownQuestion 2 article article string plain
 field EvaluateResponse 1 outcomes outcomes QuestionOutcome repeated
 field EvaluateResponse 2 scoring scoring Scoring plain
-field EvaluateResponse 3 threshold threshold uint32 plain
 field EvaluateResponse 4 article_count articleCount uint32 plain
 field EvaluateResponse 5 has_endpoint hasEndpoint bool plain
 field EvaluateResponse 6 embeddings_missing embeddingsMissing uint32 plain
 field EvaluateResponse 7 endpoint_error endpointError string plain
 field QuestionOutcome 1 has_article hasArticle bool plain
 field QuestionOutcome 2 place place uint32 plain
-field QuestionOutcome 3 lead lead uint32 plain
+field QuestionOutcome 3 is_offered isOffered bool plain
 field DraftRequest 1 case_id caseId string plain
 field DraftRequest 2 articles articles string repeated
 field SummarizeRequest 1 case_id caseId string plain

@@ -5,8 +5,8 @@ package enum Embedding {
     /// With the title, these make 32 texts: one request for each article.
     private static let (questionsMax, bodyPassagesMax) = (23, 8)
     private static let questionPassagesMax = 12
-    /// A question that shares no words with any article needs this cosine to get suggestions.
-    static let cosineMin: Float = 0.3
+    /// An article that the question's words match only weakly needs this cosine.
+    private static let cosineMin: Float = 0.3
 
     /// The texts whose mean vector stands for an article: its title, questions from all over the
     /// list, and the beginning of its body.
@@ -36,19 +36,19 @@ package enum Embedding {
         return length > 0 ? sum.map { $0 / length } : sum
     }
 
-    /// Returns for each article the mean of its score by pieces and its highest cosine.
+    /// Returns for each article the mean of its score by pieces and its highest cosine, or 0 if
+    /// both are weak.
     ///
     /// The scores are always mixed, because a model may not know the question's language.
     package static func mix(_ scores: [Float], question: [[Float]], articles: [[Float]]) -> [Float]
     {
-        let cosines = articles.map { article in question.reduce(0) { max($0, product($1, article)) }
+        zip(scores, articles).map { score, article in
+            let cosine = question.reduce(0) { max($0, product($1, article)) }
+            return score > 0 || cosine >= cosineMin ? (score + cosine) / 2 : 0
         }
-        guard scores.contains(where: { $0 > 0 }) || cosines.contains(where: { $0 >= cosineMin })
-        else { return scores }
-        return zip(scores, cosines).map { ($0 + $1) / 2 }
     }
 
-    static func product(_ left: [Float], _ right: [Float]) -> Float {
+    private static func product(_ left: [Float], _ right: [Float]) -> Float {
         let count = min(left.count, right.count)
         var (sum, index): (Float, Int) = (0, 0)
         while index < count {

@@ -5,22 +5,12 @@ package struct Evaluation: Equatable, Sendable {
         package let hasArticle: Bool
         /// The right article's place among the suggestions, from 1. 0 if it is not among them.
         package let place: Int
-        /// In thousandths.
-        package let lead: Int
+        /// True if the question got any suggestion.
+        package let isOffered: Bool
 
-        package init(hasArticle: Bool, place: Int, lead: Int) {
-            (self.hasArticle, self.place, self.lead) = (hasArticle, place, lead)
+        package init(hasArticle: Bool, place: Int, isOffered: Bool) {
+            (self.hasArticle, self.place, self.isOffered) = (hasArticle, place, isOffered)
         }
-    }
-
-    /// The answers that one threshold would give.
-    package struct Row: Equatable, Sendable {
-        /// In thousandths.
-        package let threshold: Int
-        /// The number of questions whose lead reaches the threshold.
-        package let answered: Int
-        /// The number of those that got their own article.
-        package let right: Int
     }
 
     private let outcomes: [Outcome]
@@ -35,15 +25,10 @@ package struct Evaluation: Equatable, Sendable {
         Self.percent(outcomes.count { (1...places).contains($0.place) }, of: answerableCount)
     }
 
-    package func row(at threshold: Int) -> Row {
-        let answered = outcomes.filter { $0.lead >= threshold }
-        let right = answered.count { $0.place == 1 }
-        return Row(threshold: threshold, answered: answered.count, right: right)
-    }
-
-    /// The rows from 0.05 to 0.50, and that of the threshold in use.
-    package func table(with current: Int) -> [Row] {
-        Set([50, 100, 150, 200, 250, 300, 400, 500, current]).sorted().map(row)
+    /// Of the questions that have no article, the percentage that got a suggestion anyway.
+    package var percentOfferedInVain: Double {
+        let offered = outcomes.count { !$0.hasArticle && $0.isOffered }
+        return Self.percent(offered, of: questionCount - answerableCount)
     }
 
     /// A percentage with one decimal. 0 if `whole` is 0.

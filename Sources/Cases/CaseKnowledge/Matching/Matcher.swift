@@ -2,7 +2,7 @@
 ///
 /// In a text a piece weighs (1 + ln count) × (1 + ln((1 + articles) / (1 + articles that have it))).
 /// An article scores its highest cosine with the whole question or with one of its sentences. The
-/// module's page explains the two departures from the cosine: pairs, and the pivot.
+/// module's page explains the departures from the cosine: pairs, the pivot, and lighter grammar.
 package struct Matcher: Sendable {
     struct Part: Sendable {
         let block: PieceBlock
@@ -12,19 +12,32 @@ package struct Matcher: Sendable {
 
     private struct Sum {
         var product: Float = 0
-        /// The squared weights of the question's pieces that the article has.
+        /// The squared weights of the pieces of the question's topic words that the article has.
         var covered: Float = 0
     }
 
-    /// A sentence counts only if its best article has this share of its squared weights. A floor on
-    /// the score would not do: a word scores little in a long article, although it stands there.
-    private static let coverageMin: Float = 0.07
+    /// The pieces of a passage, and those of them that belong to its `TopicWords`.
+    private typealias Passage = (pieces: Pieces, topic: Set<UInt32>)
+
+    /// The squared length of a passage, and of its topic words alone.
+    private typealias Squares = (all: Float, topic: Float)
+
+    /// The factors for a question's pairs, and for its pieces that belong to no topic word.
+    private static let (pairFactor, grammarFactor): (Float, Float) = (1.3, 0.4)
+    /// A match is weak if its score, times the share of the topic words that the article has, is
+    /// less than this. A floor on the score would not do: a word scores little in a long article,
+    /// although it stands there.
+    private static let strengthMin: Float = 0.006
+    /// Fewer articles than this answer fewer questions, so the minimum rises, up to three times.
+    private static let (manyArticles, scarcityMax): (Float, Float) = (20, 3)
 
     private let parts: [Part]
     /// The weight of a piece, by the number of articles that have it.
     private let rarities: [Float]
     /// The divisor of each article's scores.
     private var lengths: [Float] = []
+    /// The least strength of a match with each article.
+    private var strengthsMin: [Float] = []
 
     /// Indexes a fixed list of articles.
     package init(_ articles: [ArticleText]) {
@@ -40,65 +53,60 @@ package struct Matcher: Sendable {
         let mean = plain.reduce(0, +) / Float(max(count, 1))
         // The pivot: length^¾ × mean^¼. Plain cosines favour the shortest articles.
         lengths = plain.map { $0 > 0 ? $0 * (mean / $0).squareRoot().squareRoot() : 1 }
+        let scarcity = min(max(Self.manyArticles / Float(max(count, 1)), 1), Self.scarcityMax)
+        strengthsMin = lengths.map { _ in Self.strengthMin * scarcity }
+        // An article that has lost pieces has lost both score and share of the words.
+        for part in parts {
+            for (article, kept) in zip(part.positions, part.block.keptShares) where article >= 0 {
+                strengthsMin[article] *= kept * kept
+            }
+        }
     }
 
-    /// Returns a score for each article: 0 for no likeness, and about 1 for the same words.
+    /// Returns a score for each article: 0 for a weak match, and about 1 for the same words.
     package func scores(for question: Question) -> [Float] {
-        highest(of: scoresOfPassages(of: question))
-    }
-
-    /// Returns each article's highest score.
-    func highest(of rows: [[Float]]) -> [Float] {
-        rows.reduce([Float](repeating: 0, count: lengths.count)) { zip($0, $1).map { max($0, $1) } }
-    }
-
-    /// Returns a row of the articles' scores for each passage.
-    func scoresOfPassages(of question: Question) -> [[Float]] {
-        let (passages, count) = (question.passages.map { Pieces([$0]) }, lengths.count)
+        let passages: [Passage] = question.passages.compactMap { text in
+            let words = TopicWords.of(text)
+            return words.isEmpty ? nil : (Pieces([text]), Set(Pieces(words).hashes))
+        }
+        let count = lengths.count
         var sums = [Sum](repeating: Sum(), count: passages.count * count)
         let squares = sums.withUnsafeMutableBufferPointer { add(passages, to: $0) }
-        var rows = passages.map { _ in [Float](repeating: 0, count: count) }
-        for (passage, square) in squares.enumerated() where square > 0 {
-            let row = sums[(passage * count)...].prefix(count)
-            let scores = zip(row, lengths).map { $0.product / ($1 * square.squareRoot()) }
-            guard let first = scores.indices.max(by: { scores[$0] < scores[$1] }),
-                row[row.startIndex + first].covered >= Self.coverageMin * square
-            else { continue }
-            rows[passage] = scores
+        var scores = [Float](repeating: 0, count: count)
+        for (passage, square) in squares.enumerated() where square.topic > 0 {
+            let length = square.all.squareRoot()
+            for article in 0..<count {
+                let sum = sums[passage * count + article]
+                let score = sum.product / (lengths[article] * length)
+                guard score * sum.covered >= strengthsMin[article] * square.topic else { continue }
+                scores[article] = max(scores[article], score)
+            }
         }
-        return rows
-    }
-
-    /// Returns for each word the share of its pieces that an article has, from 0 to 1.
-    func shares(of words: [Pieces], in article: Int) -> [Float] {
-        let own = parts.filter { $0.positions.contains(article) }.map { part in
-            Part(block: part.block, positions: part.positions.map { $0 == article ? $0 : -1 })
-        }
-        let reader = Reader(own, piecesMax: 1)
-        defer { reader.deallocate() }
-        return words.map { word in
-            Float(word.hashes.count { reader.read(piece: $0) > 0 })
-                / Float(max(word.hashes.count, 1))
-        }
+        return scores
     }
 
     /// Adds up the products of the weights, in a row of `sums` for each passage. Returns the
     /// passages' squared lengths.
-    private func add(_ passages: [Pieces], to sums: UnsafeMutableBufferPointer<Sum>) -> [Float] {
+    private func add(_ passages: [Passage], to sums: UnsafeMutableBufferPointer<Sum>) -> [Squares] {
         // In this order, a piece is looked up once for all passages.
-        let uses = passages.enumerated().flatMap { passage, pieces in
-            zip(pieces.hashes, pieces.counts).map { (hash: $0, count: $1, passage: passage) }
+        let uses = passages.enumerated().flatMap { number, passage in
+            zip(passage.pieces.hashes, passage.pieces.counts)
+                .map { (hash: $0, count: $1, passage: number) }
         }.sorted { $0.hash < $1.hash }
         let reader = Reader(parts, piecesMax: 1)
         defer { reader.deallocate() }
-        var squares = [Float](repeating: 0, count: passages.count)
+        var squares = [Squares](repeating: (0, 0), count: passages.count)
         var (current, holders) = (UInt32.max, 0)
         for (hash, count, passage) in uses {
             if hash != current { (current, holders) = (hash, reader.read(piece: hash)) }
             let rarity = rarities[holders]
-            let weight = count == 1 ? rarity : rarity * (1 + Self.logarithm(Float(count)))
-            let square = hash < Pieces.firstPair ? weight * weight : 0
-            squares[passage] += square
+            let isPair = hash >= Pieces.firstPair
+            let isTopic = !isPair && passages[passage].topic.contains(hash)
+            var weight = rarity * (isPair ? Self.pairFactor : isTopic ? 1 : Self.grammarFactor)
+            if count > 1 { weight *= 1 + Self.logarithm(Float(count)) }
+            let square = isTopic ? weight * weight : 0
+            squares[passage].all += isPair ? 0 : weight * weight
+            squares[passage].topic += square
             let (row, end) = (passage * lengths.count, reader.hits + holders)
             var hit = reader.hits
             while hit < end {

@@ -67,16 +67,18 @@ struct PieceBlock: Sendable {
     /// The position in `entries` at which each bucket begins, and their end.
     let starts: [UInt32]
     let entries: [UInt16]
+    /// For each article, the share of its words' pieces that it has kept. 1 unless it is too long.
+    let keptShares: [Float]
 
     init(_ articles: [ArticleText]) {
         precondition(articles.count <= Self.articlesMax)
         // Each posting is a bucket in the upper half, and an entry in the lower.
         var postings: [UInt32] = []
         postings.reserveCapacity(articles.count * Self.piecesMax)
-        for (number, article) in articles.enumerated() {
+        keptShares = articles.enumerated().map { number, article in
             let head = ([article.title] + article.questions).joined(separator: "\n")
             let pieces = Pieces([head, article.body].map { $0.prefix(bytes: Self.textBytesMax) })
-            Self.append(pieces, of: UInt32(number), to: &postings)
+            return Self.append(pieces, of: UInt32(number), to: &postings)
         }
         var starts = [UInt32](repeating: 0, count: Self.bucketCount + 1)
         entries = [UInt16](unsafeUninitializedCapacity: postings.count) { entries, count in
@@ -95,7 +97,12 @@ struct PieceBlock: Sendable {
 
     /// Appends at most `piecesMax` postings. A longer article loses pieces that stand only once in
     /// its body, pairs first. The hash picks them, so that words from all over the text remain.
-    private static func append(_ pieces: Pieces, of article: UInt32, to postings: inout [UInt32]) {
+    /// Returns the share of the pieces that remain, without pairs.
+    private static func append(
+        _ pieces: Pieces,
+        of article: UInt32,
+        to postings: inout [UInt32]
+    ) -> Float {
         let (hashes, counts) = (pieces.hashes, pieces.counts)
         func rank(_ position: Int) -> Int {
             let hash = hashes[position]
@@ -116,9 +123,13 @@ struct PieceBlock: Sendable {
                 }.count
         }
         let levels = levelOfCount
+        var kept = 0
         for position in hashes.indices where rank(position) < firstDropped {
             let level = levels[Int(min(counts[position], 256))]
             postings.append(hashes[position] << 9 | article << 4 | level)
+            if hashes[position] < Pieces.firstPair { kept += 1 }
         }
+        guard firstDropped < .max else { return 1 }
+        return Float(kept) / Float(max(hashes.count { $0 < Pieces.firstPair }, 1))
     }
 }

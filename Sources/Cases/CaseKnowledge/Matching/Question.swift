@@ -5,8 +5,8 @@ package struct Question: Equatable, Sendable {
     package static let bytesMax = 2_048
     /// The most sentences that are scored by themselves. Later ones still count in the whole.
     static let sentencesMax = 32
-    /// A sentence with fewer words, such as a greeting or a name, counts only in the whole.
-    static let sentenceWordsMin = 3
+    /// A closing begins the signature only after this many words.
+    private static let wordsBeforeClosingMin = 3
     /// A message with fewer words is no question by itself.
     private static let messageWordsMin = 4
     /// A line of at least this many bytes is taken to be wrapped, so its sentence goes on.
@@ -22,47 +22,43 @@ package struct Question: Equatable, Sendable {
 
     /// The text without quoted lines and signature.
     package let text: String
-    /// The whole text, and then its sentences if it has several.
+    /// The whole text, and then, if it has several, its sentences that name a topic.
     package let passages: [Substring]
-    /// All sentences, also the short and the late ones.
-    let sentences: [Substring]
-    /// False if the customer's own words go on after `bytesMax`.
-    let isWhole: Bool
+
+    /// False for a text that has only a greeting, thanks, or words such as "can you help me".
+    package var namesTopic: Bool { !TopicWords.of(text[...]).isEmpty }
 
     package init(_ message: String) {
         let lines = message.prefix(bytes: Self.bytesMax).utf8
             .split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             .map { Substring($0).trimmed }
         var own: [Substring] = []
-        var (wordCount, hasEnded) = (0, false)
+        var wordCount = 0
         for line in lines where line.first != ">" {
-            hasEnded = wordCount >= Self.sentenceWordsMin && Self.endsOwnWords(line)
-            if hasEnded { break }
+            if wordCount >= Self.wordsBeforeClosingMin, Self.endsOwnWords(line) { break }
             own.append(line)
             wordCount += line.wordCount
         }
         if wordCount == 0 { own = lines }
-        isWhole = hasEnded || message.utf8.count <= Self.bytesMax
         text = String(own.joined(separator: "\n")[...].trimmed)
-        sentences = Self.sentences(of: text)
-        let long = sentences.lazy.filter { $0.wordCount >= Self.sentenceWordsMin }
-        passages =
-            text.isEmpty
-            ? [] : [text[...]] + (sentences.count > 1 ? Array(long.prefix(Self.sentencesMax)) : [])
+        let sentences = Self.sentences(of: text)
+        let topical = sentences.filter { sentences.count > 1 && !TopicWords.of($0).isEmpty }
+        passages = text.isEmpty ? [] : [text[...]] + topical.prefix(Self.sentencesMax)
     }
 
     /// Returns the question that ends a customer's messages, which are given oldest first.
     ///
-    /// A message of a few words, such as "Any news?", is read with the ones before it. Thanks, and
-    /// a bare request for a person, say nothing about the matter and are skipped.
+    /// A message of a few words, such as "Any news?", is read with the ones before it. Greetings,
+    /// thanks and a bare request for a person say nothing about the matter and are skipped.
     package init(lastOf messages: [String]) {
         var kept: [String] = []
         var wordCount = 0
         for message in messages.reversed() where wordCount < Self.messageWordsMin {
-            let own = Question(message).text
+            let question = Question(message)
+            let own = question.text
             let count = own[...].wordCount
             let isBare = count < 2 * Self.messageWordsMin && HandOverRequest(in: own) == .person
-            if isBare || AgentConversation.isThanks(own) { continue }
+            if isBare || !question.namesTopic || AgentConversation.isThanks(own) { continue }
             kept.insert(own, at: 0)
             wordCount += count
         }

@@ -1101,8 +1101,8 @@ extension CaseClient {
     /// The calls of the service `Assistant`.
     public var assistant: Assistant { Assistant(client: self) }
 
-    /// Matches questions with the articles of the knowledge base. Scores, leads and thresholds are in
-    /// thousandths: 200 stands for 0.20.
+    /// Matches questions with the articles of the knowledge base. Scores are in thousandths: 200 stands
+    /// for 0.20.
     public struct Assistant: Sendable {
         let client: CaseClient
 

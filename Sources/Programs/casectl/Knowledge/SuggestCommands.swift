@@ -7,9 +7,8 @@ struct SuggestCommand: SessionCommand {
         commandName: "suggest",
         abstract: "List the articles that match a question, or a case's last message.",
         discussion: """
-            The lead is the best score minus the second, or less if the best article lacks words of \
-            the question. The AI agent answers if the lead among \
-            the public articles (--public) reaches the threshold, and it may send the article.
+            A greeting and a weak match get no article. The AI agent offers those that --public lists \
+            and that it may send.
 
             EXAMPLES
               casectl assistant suggest where is my parcel
@@ -53,10 +52,7 @@ struct SuggestCommand: SessionCommand {
                 "is_automatic": $0.isSendable, "score": fraction($0.score),
             ]
         }
-        return [
-            "articles": articles, "lead": fraction(found.lead),
-            "threshold": fraction(found.threshold), "scoring": name(of: found.scoring),
-        ]
+        return ["articles": articles, "scoring": name(of: found.scoring)]
     }
 
     private static func text(_ found: Suggestions) -> String {
@@ -68,9 +64,7 @@ struct SuggestCommand: SessionCommand {
                 article.isSendable ? "automatic" : article.isPublic ? "public" : "internal"
             table.add(decimals(article.score), article.id, readers, article.title)
         }
-        return table.text
-            + "\nLead \(decimals(found.lead)), threshold \(decimals(found.threshold)), "
-            + "scored by \(method(of: found.scoring)).\n"
+        return table.text + "\nScored by \(method(of: found.scoring)).\n"
     }
 }
 
@@ -80,14 +74,14 @@ struct EvaluateCommand: SessionCommand {
         abstract: "Measure the suggestions on questions whose right article is known.",
         discussion: """
             FILE has the header "topic", a tab and "text". A topic names an article, as in \
-            article import. The topic -, and a topic without an article, mean that no answer is \
+            article import. The topic -, and a topic without an article, mean that no article is \
             right. All articles count, whatever their switches. Nothing is stored.
 
             Use questions that are not among the articles' example questions. With embedding-url, \
             the command first waits until the node has every article's embedding.
 
-            JSON: "first" and "three" are percentages of the questions that have an article. In \
-            "thresholds", "answered" is a percentage of all questions, and "right" of the answers.
+            JSON: "first" and "three" are percentages of the questions that have an article. \
+            "offered_in_vain" is the percentage of the others that got a suggestion anyway.
             """
     )
 
@@ -123,7 +117,7 @@ struct EvaluateCommand: SessionCommand {
                 throw Failure(.unavailable, "the way of scoring has changed\(reason): try again")
             }
             outcomes += response.outcomes.map {
-                .init(hasArticle: $0.hasArticle, place: Int($0.place), lead: Int($0.lead))
+                .init(hasArticle: $0.hasArticle, place: Int($0.place), isOffered: $0.isOffered)
             }
         }
         let evaluation = Evaluation(outcomes)
@@ -161,43 +155,23 @@ struct EvaluateCommand: SessionCommand {
     }
 
     private static func json(_ evaluation: Evaluation, _ state: EvaluateResponse) -> JSONValue {
-        func json(_ row: Evaluation.Row) -> JSONValue {
-            [
-                "threshold": fraction(row.threshold),
-                "answered": Evaluation.percent(row.answered, of: evaluation.questionCount),
-                "right": row.answered == 0 ? nil : Evaluation.percent(row.right, of: row.answered),
-                "answers": row.answered, "right_answers": row.right,
-            ]
-        }
-        let totals: JSONValue = [
+        [
             "first": evaluation.percent(among: 1), "three": evaluation.percent(among: 3),
+            "offered_in_vain": evaluation.percentOfferedInVain,
             "questions": evaluation.questionCount, "with_article": evaluation.answerableCount,
             "articles": state.articleCount, "scoring": name(of: state.scoring),
         ]
-        let current = Int(state.threshold)
-        return totals + json(evaluation.row(at: current))
-            + ["thresholds": evaluation.table(with: current).map(json)]
     }
 
     private static func text(_ evaluation: Evaluation, _ state: EvaluateResponse) -> String {
-        var table = Table("THRESHOLD", "ANSWERED", "RIGHT", "ANSWERS", "WRONG")
-        for row in evaluation.table(with: Int(state.threshold)) {
-            table.add(
-                decimals(row.threshold) + (row.threshold == state.threshold ? " (in use)" : ""),
-                "\(Evaluation.percent(row.answered, of: evaluation.questionCount)) %",
-                row.answered == 0 ? "" : "\(Evaluation.percent(row.right, of: row.answered)) %",
-                "\(row.answered)",
-                "\(row.answered - row.right)"
-            )
-        }
-        return """
-            Articles: \(state.articleCount), scored by \(method(of: state.scoring))
-            Questions: \(evaluation.questionCount), of which \(evaluation.answerableCount) have an article
-            The right article is first: \(evaluation.percent(among: 1)) %
-            The right article is among three: \(evaluation.percent(among: 3)) %
+        """
+        Articles: \(state.articleCount), scored by \(method(of: state.scoring))
+        Questions: \(evaluation.questionCount), of which \(evaluation.answerableCount) have an article
+        The right article is first: \(evaluation.percent(among: 1)) %
+        The right article is among three: \(evaluation.percent(among: 3)) %
+        A question without an article gets a suggestion: \(evaluation.percentOfferedInVain) %
 
-            \(table.text)
-            """
+        """
     }
 }
 

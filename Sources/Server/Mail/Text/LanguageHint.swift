@@ -1,14 +1,14 @@
 /// Guesses a message's language from its language tag or from common words in its text.
-enum LanguageHint {
+package enum LanguageHint {
     /// Returns the two-letter language code of a tag such as `sv-SE`.
-    static func code(ofTag tag: String) -> String? {
+    package static func code(ofTag tag: String) -> String? {
         let letters = tag.utf8.prefix { ASCII.isLetter($0) }
         guard letters.count == 2 else { return nil }
         return String(decoding: letters.map(ASCII.lowercased), as: UTF8.self)
     }
 
     /// Returns `sv` or `en` if the text is clearly Swedish or English, otherwise nil.
-    static func code(ofText text: String) -> String? {
+    package static func code(ofText text: String) -> String? {
         var swedish = 0
         var english = 0
         // A page of text is plenty for a guess.

@@ -3,7 +3,6 @@ import TestTraits
 import Testing
 
 @Suite(.short) struct RankingTests {
-    private static let threshold = 200
     private let delivery = ArticleText(
         title: "Delivery times",
         questions: ["When will my order arrive?", "Where is my parcel?", "Var är mitt paket?"],
@@ -15,72 +14,58 @@ import Testing
         body: "You can return a lamp within 30 days."
     )
 
-    private func rank(_ text: String, _ articles: [ArticleText], limit: Int = 3) -> Ranking {
-        Ranking(Question(text), by: Matcher(articles), limit: limit, guesses: false)
-    }
+    private let invoice = ArticleText(title: "Faktura för router", body: "Betala i appen.")
+    private let router = ArticleText(title: "Restart the router")
 
-    /// The two articles, and `count` that resemble nothing.
-    private func shop(and count: Int) -> [ArticleText] {
-        [delivery, returns] + (0..<count).map { ArticleText(title: "Xq\($0)") }
-    }
-
-    @Test func theLeadIsOverTheSecondEvenIfOnlyOneIsKept() {
-        let ranking = rank("Where is my parcel?", [returns, delivery, delivery], limit: 1)
-        #expect(ranking.matches.map(\.article) == [1])
-        #expect(ranking.lead == 0)
+    private func rank(_ text: String, languages: Ranking.Languages? = nil) -> [Int] {
+        let matcher = Matcher([delivery, returns, invoice, router])
+        return Ranking(Question(text), by: matcher, limit: 3, languages: languages).matches
+            .map(\.article)
     }
 
     @Test(arguments: [
-        "Your lamp caught fire last night and burned my daughter's hand. We were at the hospital "
-            + "all night. I am furious. I want a refund.",
-        "My lamp caught fire. I want a refund.",
-        "You charged me twice\nWhen will my order arrive?",
-        "Hej! Ni har dragit pengar två gånger från mitt kort. Var är mitt paket?",
+        "Hi", "Hello, can you help me?", "Good morning! I have a question.", "What is your",
+        "Thank you!", "Hej! Kan ni hjälpa mig?", "Var är ni?", "Dear team,\n\nhow are you?",
     ])
-    func oneMatchingSentenceDoesNotHideAComplaint(text: String) {
-        for others in [0, 56] {
-            let ranking = rank(text, shop(and: others))
-            #expect(!ranking.matches.isEmpty && ranking.lead < Self.threshold)
-        }
+    func aGreetingGetsNoArticle(text: String) {
+        #expect(!Question(text).namesTopic && rank(text).isEmpty)
     }
 
-    @Test(arguments: ["Can I cancel my order?", "My order arrived broken"])
-    func theOnlyArticleDoesNotLeadForLackOfRivals(text: String) {
-        let ranking = rank(text, [delivery])
-        #expect(ranking.matches.count == 1 && ranking.lead < Self.threshold)
+    @Test(arguments: ["What is your privacy policy?", "Can I apply for a job?", "Var är chefen?"])
+    func aQuestionThatSharesOnlyGrammarGetsNoArticle(text: String) {
+        #expect(Question(text).namesTopic && rank(text).isEmpty)
     }
 
     @Test(arguments: [
-        "Question\nHello,\nWhen will my parcel arrive? My order number is 1234. Thanks in advance! Ann",
-        "Fråga\nHej! Var är mitt paket? Mitt ordernummer är 1234. Tack på förhand!\nAnn Berg",
-        "I want a refund. This email is confidential and intended for you. If not, delete it.",
+        "We are just back from Portugal, where it rained all the time. Where is my parcel?",
+        "Hello\nParcel\nMy aunt thinks highly of you, and so does her dog.",
     ])
-    func courtesiesCostNoAnswer(text: String) {
-        for others in [0, 8, 56] { #expect(rank(text, shop(and: others)).lead >= Self.threshold) }
-    }
+    func smallTalkHidesNoQuestion(text: String) { #expect(rank(text).first == 0) }
 
-    @Test func aMessageThatIsNotReadToItsEndHasNoLead() {
-        let padding = String(repeating: "Thank you. ", count: Question.bytesMax / 10)
-        let ranking = rank("I want a refund. \(padding)My lamp caught fire.", shop(and: 8))
-        #expect(!ranking.matches.isEmpty && ranking.lead == 0)
-        #expect(rank("I want a refund.\n--\n\(padding)", shop(and: 8)).lead >= Self.threshold)
-    }
-
-    @Test func customersGetNoArticleThatSharesOnlyFillers() {
-        let text = "What is your privacy policy?"
-        #expect(rank(text, [returns]).matches.isEmpty)
-        let forStaff = Ranking(Question(text), by: Matcher([returns]), limit: 3)
-        #expect(forStaff.matches.count == 1 && forStaff.lead == 0)
-    }
-
-    @Test func embeddingsAnswerAParaphraseButNoComplaintAroundIt() {
-        func lead(_ text: String, _ vectors: [[Float]]) -> Int {
-            let matcher = Matcher([delivery])
-            return Ranking(Question(text), by: matcher, vectors: (vectors, [[1, 0]]), limit: 1).lead
+    @Test func onlyArticlesInTheQuestionsLanguageAreOffered() {
+        func rank(_ text: String, written: String? = nil, preferred: String? = nil) -> [Int] {
+            let articles = [nil, "en", "sv", "en"]
+            return self.rank(
+                text,
+                languages: .init(written: written, preferred: preferred, articles: articles)
+            )
         }
-        let (near, far): ([Float], [Float]) = ([0.8, 0.6], [0, 1])
-        #expect(lead("Has the package shipped?", [near]) >= Self.threshold)
-        let complaint = "The driver insulted my neighbour. Has the package shipped?"
-        #expect(lead(complaint, [far, far, near]) < Self.threshold)
+        #expect(rank("router").sorted() == [2, 3])
+        #expect(rank("router", written: "sv", preferred: "en") == [2])
+        #expect(rank("router", preferred: "en") == [3])
+        #expect(rank("refund", written: "sv").isEmpty)
+        #expect(rank("refund", preferred: "sv") == [1])
+        #expect(rank("parcel", written: "sv") == [0])
+    }
+
+    @Test func embeddingsFindAParaphraseButNothingForAGreeting() {
+        func count(_ text: String, _ vector: [Float]) -> Int {
+            let vectors: (question: [[Float]], articles: [[Float]]) = ([vector], [[1, 0]])
+            return Ranking(Question(text), by: Matcher([delivery]), vectors: vectors, limit: 1)
+                .matches.count
+        }
+        #expect(count("Has it shipped?", [0.8, 0.6]) == 1)
+        #expect(count("Has it shipped?", [0.1, 0.99]) == 0)
+        #expect(count("Hello there", [0.8, 0.6]) == 0)
     }
 }

@@ -10,7 +10,7 @@ import Testing
 )
 struct RealQuestionsTests {
     @Test func aBankWithFiveQuestionsAnArticle() throws {
-        #expect(try QuestionSet.bank(5).evaluate("bank, 5").percent(among: 3) >= 85)
+        #expect(try QuestionSet.bank(5).evaluate("bank, 5").percent(among: 3) >= 87)
     }
 
     @Test func theSameInsideEmails() throws {
@@ -34,11 +34,8 @@ struct RealQuestionsTests {
         #expect(set.evaluate("bank, as emails").percent(among: 3) >= 80)
     }
 
-    @Test func theDefaultThresholdAnswersEnoughAndRightly() throws {
-        let evaluation = try QuestionSet.bank(20).evaluate("bank, 20")
-        let row = evaluation.row(at: 200)
-        #expect(Evaluation.percent(row.answered, of: evaluation.questionCount) >= 15)
-        #expect(Evaluation.percent(row.right, of: row.answered) >= 95)
+    @Test func aBankWithTwentyQuestionsAnArticle() throws {
+        #expect(try QuestionSet.bank(20).evaluate("bank, 20").percent(among: 3) >= 93.5)
     }
 
     @Test(arguments: ["mattress", "fitness"])
@@ -47,7 +44,7 @@ struct RealQuestionsTests {
     }
 
     @Test func swedishAnswersWithoutQuestions() throws {
-        #expect(try QuestionSet("swedish").evaluate("swedish").percent(among: 3) >= 72)
+        #expect(try QuestionSet("swedish").evaluate("swedish").percent(among: 3) >= 73)
     }
 }
 
@@ -89,14 +86,13 @@ private struct QuestionSet {
                 let ranking = Ranking(Question(text), by: matcher, limit: 3)
                 let right = known.firstIndex { $0.topic == topic }
                 let place = ranking.matches.firstIndex { $0.article == right }.map { $0 + 1 }
-                return .init(hasArticle: right != nil, place: place ?? 0, lead: ranking.lead)
+                let isOffered = !ranking.matches.isEmpty
+                return .init(hasArticle: right != nil, place: place ?? 0, isOffered: isOffered)
             }
         )
-        let row = evaluation.row(at: 200)
         print(
             "\(name): first \(evaluation.percent(among: 1)), three \(evaluation.percent(among: 3));",
-            "at 0.20 answered \(Evaluation.percent(row.answered, of: asked.count)),",
-            "right \(Evaluation.percent(row.right, of: row.answered))"
+            "offered in vain \(evaluation.percentOfferedInVain)"
         )
         return evaluation
     }

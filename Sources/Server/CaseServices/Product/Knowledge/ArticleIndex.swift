@@ -1,5 +1,6 @@
 import CaseDirectory
 import CaseKnowledge
+import Mail
 import NIOPosix
 import Primitives
 import ShardRuntime
@@ -13,17 +14,44 @@ enum Readers: Sendable {
     case staff
 }
 
-/// The articles that some readers may see, and a matcher that knows no others. Scores, leads and
+/// The articles that some readers may see, and a matcher that knows no others. Scores and
 /// the weights of words therefore tell a customer nothing about internal articles.
 struct ReadableArticles: Sendable {
     /// In the order of the matcher's scores.
     let articles: [ArticleRecord]
     let matcher: Matcher
+    /// Each article's language: the one that its author chose, or else the one that its words show.
+    private let languages: [String?]
+
+    /// The beginning of a text is enough to tell its language.
+    private static let languageSampleMax = 400
 
     fileprivate init(_ all: [ArticleRecord], for readers: Readers, _ index: PieceIndex<ArticleKey>)
     {
         articles = all.filter { readers == .staff || $0.isPublic }
         matcher = index.matcher(for: articles.map(ArticleKey.init))
+        languages = articles.map {
+            LanguageHint.code(ofTag: $0.language)
+                ?? LanguageHint.code(
+                    ofText: "\($0.title) \($0.text.prefix(Self.languageSampleMax))"
+                )
+        }
+    }
+
+    /// Ranks the articles that are in the question's language. `language` is the reader's language
+    /// tag, for a question that is too short to tell, and may be empty.
+    func ranking(
+        for question: Question,
+        language: String = "",
+        vectors: (question: [[Float]], articles: [[Float]])?,
+        limit: Int
+    ) -> Ranking {
+        let languages = Ranking.Languages(
+            written: LanguageHint.code(ofText: question.text),
+            preferred: LanguageHint.code(ofTag: language),
+            articles: languages
+        )
+        return Ranking(question, by: matcher, vectors: vectors, limit: limit, languages: languages)
     }
 }
 

@@ -3,13 +3,15 @@ import CaseDirectory
 import CaseKnowledge
 
 extension ServiceContext {
-    /// Suggests articles for a question, from this node's directory. Any text is valid.
+    /// Suggests articles for a question, from this node's directory. Any text is valid. A greeting
+    /// and a weak match get none. `language` is the reader's, if it is known.
     ///
     /// Without `embeds` it scores by pieces alone. Otherwise it waits for the embedding endpoint,
     /// if one is set and works, for at most `ModelEndpoints.pageTimeout`.
     func suggest(
         _ text: String,
         to readers: Readers,
+        language: String = "",
         limit: Int = 3,
         withText: Bool = false,
         embeds: Bool = true
@@ -17,7 +19,7 @@ extension ServiceContext {
         let question = Question(text)
         var readable = try await articleIndex.articles(for: readers, self)
         var embedded: Embeddings?
-        if embeds, !question.text.isEmpty,
+        if embeds, question.namesTopic,
             let known = articleVectors.complete(for: readable.articles)
         {
             embedded = await known.endpoints.embedAtOnce(Embedding.texts(of: question))
@@ -29,20 +31,17 @@ extension ServiceContext {
                 known.space == embedded.space ? (embedded.vectors, known.vectors) : nil
             }
         }
-        let scoring: Scoring = vectors == nil ? .pieces : .mixed
-        let ranking = Ranking(
-            question,
-            by: readable.matcher,
+        let ranking = readable.ranking(
+            for: question,
+            language: language,
             vectors: vectors,
-            limit: limit,
-            guesses: readers == .staff
+            limit: limit
         )
         var result = Suggestions()
         result.articles = ranking.matches.map {
             Suggestion(readable.articles[$0.article], score: $0.score, withText: withText)
         }
-        (result.lead, result.scoring) = (UInt32(ranking.lead), scoring)
-        result.threshold = system.machine.state.settings.aiThreshold(for: scoring)
+        result.scoring = vectors == nil ? .pieces : .mixed
         result.articleCount = UInt32(readable.articles.count)
         return result
     }

@@ -26,16 +26,17 @@ struct SuggestionService: Sendable {
             throw WireError.invalid("limit", "must be at most \(Self.limitMax)")
         }
         let isCustomer = actor.role == .requester
-        var text = request.text
+        var (text, language) = (request.text, "")
         if !request.caseIDText.isEmpty {
             guard !isCustomer else { throw WireError.forbidden(actor.role, needs: "staff") }
             guard text.isEmpty else { throw WireError.invalid("text", "can't go with a case") }
-            text = try await question(in: request.caseIDText, by: actor)
+            (text, language) = try await question(in: request.caseIDText, by: actor)
         }
         try await context.catchUpDirectory()
         var found = try await context.suggest(
             text,
             to: isCustomer || request.publicOnly ? .customers : .staff,
+            language: language,
             limit: request.limit == 0 ? 3 : Int(request.limit),
             withText: request.withText
         )
@@ -43,8 +44,8 @@ struct SuggestionService: Sendable {
         return found
     }
 
-    /// Returns the customer's last words in a case.
-    private func question(in caseID: String, by actor: Actor) async throws -> String {
+    /// Returns the customer's last words in a case, and their language if the channel gave one.
+    private func question(in caseID: String, by actor: Actor) async throws -> (String, String) {
         try CasesService.requireReader(actor)
         let (id, shard) = try cases.locate(caseID)
         let read = GetCase(caller: actor, id: id, request: .init())
@@ -52,14 +53,17 @@ struct SuggestionService: Sendable {
         var request = HistoryRequest()
         request.afterNumber = record.entryCount - min(record.entryCount, Self.entriesMax)
         var messages: [String] = request.afterNumber > 0 ? [record.title] : []
+        var language = ""
         while request.afterNumber < record.entryCount {
             let read = GetHistory(caller: actor, id: id, request: request)
             let page = try await context.query(read, of: shard)
             messages += page.entries.flatMap { $0.customersWords(title: record.title) }
+            let details = page.entries.filter(\.isCustomersMessage).flatMap(\.interaction)
+            language = details.last { $0.name == "language" }?.value ?? language
             guard page.more, let last = page.entries.last else { break }
             request.afterNumber = last.number
         }
-        return Question(lastOf: messages).text
+        return (Question(lastOf: messages).text, language)
     }
 
     private func evaluate(
@@ -77,22 +81,21 @@ struct SuggestionService: Sendable {
         var response = EvaluateResponse()
         for (number, question) in questions.enumerated() {
             let vectors = known.flatMap { known in embedded.map { ($0[number], known.vectors) } }
-            let ranking = Ranking(question, by: readable.matcher, vectors: vectors, limit: 3)
+            let ranking = readable.ranking(for: question, vectors: vectors, limit: 3)
             let right = readable.articles.firstIndex {
                 $0.name == request.questions[number].article
             }
             let place = ranking.matches.firstIndex { $0.article == right }
             response.outcomes.append(
                 .with {
-                    ($0.hasArticle, $0.lead) = (right != nil, UInt32(ranking.lead))
+                    ($0.hasArticle, $0.isOffered) = (right != nil, !ranking.matches.isEmpty)
                     $0.place = place.map { UInt32($0 + 1) } ?? 0
                 }
             )
             await Task.yield()
         }
         let settings = context.system.machine.state.settings
-        let scoring: Scoring = embedded == nil ? .pieces : .mixed
-        (response.scoring, response.threshold) = (scoring, settings.aiThreshold(for: scoring))
+        response.scoring = embedded == nil ? .pieces : .mixed
         response.articleCount = UInt32(readable.articles.count)
         guard settings.embeddings.isSet else { return response }
         response.hasEndpoint = true
@@ -124,15 +127,26 @@ struct SuggestionService: Sendable {
 }
 
 extension CaseEntry {
+    /// True if the customer wrote this entry, or staff wrote down their request as the first one.
+    var isCustomersMessage: Bool {
+        switch kind {
+        case .created: role?.isStaff != true || staffOnly
+        // The acknowledgement has the role of whoever created the case, and the first version.
+        case .comment:
+            version > 1 && (role == .requester || role == .intake) && field != "third-party"
+        default: false
+        }
+    }
+
     /// The messages that the customer wrote in this entry. The first one begins with the title.
     fileprivate func customersWords(title: String) -> [String] {
         guard !isRedacted else { return [] }
         guard chat.isEmpty else { return chat.filter { $0.role == .requester }.map(\.text) }
+        guard isCustomersMessage else { return [] }
         guard kind != .created else {
             // A chat's title, and that of an email without a subject, repeat the text.
             return [text.hasPrefix(title.dropLast()) ? text : title + "\n" + text]
         }
-        let isCustomers = kind == .comment && role?.isStaff != true && field != "third-party"
-        return isCustomers ? [text] : []
+        return [text]
     }
 }

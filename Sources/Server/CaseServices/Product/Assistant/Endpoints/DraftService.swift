@@ -212,9 +212,9 @@ extension Prompt.Message {
         switch entry.kind {
         case .note, .interaction, .status: self.init(.note, entry.text)
         case .comment where entry.field == "third-party": self.init(.other, entry.text)
-        case .created, .comment:
-            let staff: Author = entry.staffOnly ? .note : .agent
-            self.init(entry.role?.isStaff == true ? staff : .customer, entry.text)
+        case .created where entry.role?.isStaff == true, .comment where entry.role?.isStaff == true:
+            self.init(entry.staffOnly ? .note : .agent, entry.text)
+        case _ where entry.isCustomersMessage: self.init(.customer, entry.text)
         default: return nil
         }
     }
