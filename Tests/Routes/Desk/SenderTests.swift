@@ -78,6 +78,42 @@ import Testing
         }
     }
 
+    @Test func theOutsiderToWhomAColleagueWritesIsTheCustomer() async throws {
+        try await withOffice { office, node in
+            try await office.openOutbox()
+            try await node.ctl("queue set support --acknowledge")
+            let id = try await office.mail(
+                from: "Lea <lea@example.com>",
+                to: "Ann <ann@kund.example>"
+            )
+            let shown = try await office.shown(id)
+            check(shown["requester"].pick("name", "address"), is: ["Ann", "ann@kund.example"])
+            check(shown.pick("is_unverified", "copies"), is: [true, ["lea@example.com"]])
+            let eva = try await node.signIn("eva")
+            try await eva.visit("/desk/waiting/\(id)")
+            eva.see(["Lea (lea@example.com)"], in: "#log .entry:not(.event) > header > b")
+            eva.see("lea@example.com: Dear customer", in: "#case-\(id)")
+        }
+    }
+
+    @Test func otherWritersWithUsInCcStayTheCustomer() async throws {
+        try await withOffice { office, node in
+            func customer(from: String, to: String, _ header: String = "") async throws -> JSON {
+                let id = try await office.mail(from: from + header, to: to)
+                return try await office.shown(id)["requester"]["address"]
+            }
+            let (lea, ann) = ("lea@example.com", "ann@kund.example")
+            check(try await customer(from: lea, to: "bo@example.com").text, is: lea)
+            check(try await customer(from: lea, to: "\(ann), support@example.com").text, is: lea)
+            try await node.ctl("queue add shop --team support --address shop@gmail.com")
+            check(try await customer(from: "eve@gmail.com", to: ann), is: "eve@gmail.com")
+            try await node.ctl("settings set trusted-mail-server mx.example.com")
+            let forged =
+                "\nAuthentication-Results: mx.example.com; dmarc=fail header.from=example.com"
+            check(try await customer(from: lea, to: ann, forged).text, is: lea)
+        }
+    }
+
     /// A stranger writes on Ann's pending case, and Eva presses a button below the message.
     private func mark(
         _ sender: String,
@@ -101,6 +137,15 @@ import Testing
 }
 
 extension Office {
+    /// Takes in an email that has the help desk in Cc, and returns its case.
+    fileprivate func mail(from sender: String, to recipients: String) async throws -> String {
+        let email = """
+            From: \(sender)\nTo: \(recipients)\nCc: support@example.com\nSubject: Your new line
+            Message-ID: <\(UUID())@example.com>\n\nDear customer, when may we come?\n
+            """
+        return try await node.receive(email: email).caseIDText
+    }
+
     /// Takes in an email whose subject names the case `id`, if any. Returns the email's case.
     @discardableResult
     func mail(

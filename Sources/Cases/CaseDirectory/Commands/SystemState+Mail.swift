@@ -30,11 +30,13 @@ extension SystemState {
         return title.isEmpty ? mailSender(for: id)?.queue.title ?? "" : title
     }
 
-    /// The help desk's own mail domains, in lower case.
+    /// The help desk's own mail domains, in lower case. Unless the setting names them, they are those
+    /// of the queues' addresses, without the domains at which anybody can get an address.
     package var mailDomains: [String] {
         guard settings.mailDomains.isEmpty else { return settings.mailDomains }
         let addresses = queues.flatMap(\.recipients).compactMap { ContactURI.address(in: $0) }
         return addresses.compactMap { $0.split(separator: "@").last.map(String.init) }
+            .filter { !PublicMailDomains.contains($0) }
     }
 
     /// Returns the queue and the address from which a queue's mails are sent.

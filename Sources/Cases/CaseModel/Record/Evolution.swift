@@ -74,8 +74,9 @@ extension CaseRecord {
             waitsSince = new.asOwner ? nil : new.firstMessage.arrival(before: at) ?? at
             workedOnSince = new.firstMessage.arrival(before: at)
             // The first message counts as the customer's, even if staff typed it on their behalf.
-            // Its author is then left empty.
-            let from = actor.role.isStaff ? PrincipalID("") : new.requester.principal
+            // Its author is then left empty. A colleague's email to the customer names its author.
+            let isOthers = actor.role.isStaff || !new.firstMessage.from.isEmpty
+            let from = isOthers ? PrincipalID(new.firstMessage.from) : new.requester.principal
             note(new.firstMessage, from: from, isCustomers: true, at)
         case .statusChanged(let from, let to, _, _):
             if action == .rejectSolution {

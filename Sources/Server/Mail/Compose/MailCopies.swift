@@ -28,6 +28,13 @@ enum MailCopies {
         }
     }
 
+    /// Returns the people in To, with their addresses spelled as `addresses` spells them.
+    static func addressees(in headers: HeaderBlock, charset: String?) -> [MailAddresses.Mailbox] {
+        MailAddresses.mailboxes(of: ["to"], in: headers, charset: charset).compactMap { mailbox in
+            address(mailbox).map { MailAddresses.Mailbox(name: mailbox.name, address: $0) }
+        }
+    }
+
     private static func address(_ mailbox: MailAddresses.Mailbox) -> String? {
         // Strip the `mailto:` prefix and the query. Mailing lists write their address as
         // `<mailto:club@example.org?subject=x>`.

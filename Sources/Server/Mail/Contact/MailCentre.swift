@@ -53,6 +53,10 @@ package struct MailOrigin: Equatable, Sendable {
     package var isOwnAddress = false
     /// The sender of the mail that a colleague forwards in this one. Intake sets it.
     package var forwarded: ForwardedSender?
+    /// The people in To of a colleague's mail. Empty for any other sender.
+    package var addressees: [ContactSender] = []
+    /// The person to whom a colleague writes with the help desk in Cc. Intake sets it.
+    package var outsider: ContactSender?
 
     package init(from: String, proof: Proof = .unknown, answersTo: String = "") {
         self.from = from

@@ -186,6 +186,11 @@ package enum MailParser {
             html: masked(body.html(newText: reply) ?? "", isHTML: true),
             files: body.files
         )
+        if centre.isOwnDomain(of: from.origin.from) {
+            contact.origin?.addressees = MailCopies.addressees(in: headers, charset: charset).map {
+                SenderReader.sender(name: masked($0.name), address: $0.address)
+            }
+        }
         contact.hasCardInRaw = hasCardInRaw
         assert(contact.externalKey.utf8.count <= IntakeLimits.keyBytesMax)
         assert(contact.text.utf8.count <= IntakeLimits.textBytesMax)

@@ -54,6 +54,7 @@ extension IntakeJob {
             isSample: contact.isSample
         )
         if isFollowUp, let ended { new.follow(ended, context.system.machine.state) }
+        if !isFollowUp { giveToOutsider(&new) }
         // A second queue's copy of an email exists to reach that queue.
         var chosen: ChosenValues = isRoutedByAddress && sibling == nil && !isFollowUp ? [] : .queue
         if answersOurEmail { chosen.insert(.notSpam) }
@@ -77,6 +78,24 @@ extension IntakeJob {
         return try await respond(receipt.id, outcome, duplicate: false)
     }
 
+    /// Makes the person to whom a colleague writes the customer, and puts the colleague in Cc. The
+    /// customer is unverified, because the colleague has only typed their address.
+    private func giveToOutsider(_ new: inout NewCase) {
+        guard let origin = contact.origin, let outsider = origin.outsider else { return }
+        let address = outsider.address.value
+        new.requester = Requester(
+            principal: .unverified(address),
+            name: outsider.displayName,
+            address: address
+        )
+        new.firstMessage.from = origin.from
+        let copies = (origin.isOwnAddress ? [] : [origin.from]) + contact.copies
+        let facts = copies.filter { $0 != address }.prefix(CaseLimits.copiesMax)
+            .map { NamedValue(Interaction.copy, $0) }
+        new.firstMessage.interaction?.info.removeAll { $0.name == Interaction.copy }
+        new.firstMessage.interaction?.info.append(contentsOf: facts)
+    }
+
     /// True if the email names a Message-ID of ours with its signature, which only a recipient knows.
     private var answersOurEmail: Bool {
         contact.references.contains { SentMail(messageID: $0)?.isGenuine(secret: secret) == true }
@@ -94,13 +113,14 @@ extension IntakeJob {
     /// The address to send an acknowledgement to, as a URI. Nil if the mail may not get one.
     ///
     /// A sender can claim any address. Therefore no acknowledgement is sent to an address that the
-    /// mail server reports as forged, or that appears only in Reply-To.
+    /// mail server reports as forged, or that appears only in Reply-To. Nor does a colleague get one
+    /// for putting us in Cc, or the person whom they write to.
     private var acknowledgedAddress: String? {
         let state = context.system.machine.state
         let address = contact.sender.address.value
         guard contact.channel == .email, contact.automatic == .none, contact.allowsAutomaticAnswer,
             !contact.isForged, answersTo.isEmpty, state.mailFacts != nil,
-            !state.isOwn(address: address),
+            !state.isOwn(address: address), contact.origin?.outsider == nil,
             !AutomaticText.echoesAcknowledgement(contact.title),
             // Mail from a web form can name any address as the customer. If trusted mail servers
             // are configured, require proof that the mail came from the help desk's own form.

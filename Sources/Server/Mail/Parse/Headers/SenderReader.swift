@@ -71,7 +71,7 @@ struct SenderReader {
         sender = Self.sender(name: name, address: found)
     }
 
-    private static func sender(name: String, address: String) -> ContactSender {
+    static func sender(name: String, address: String) -> ContactSender {
         let name = TextHygiene.line(name, bytesMax: IntakeLimits.nameBytesMax)
         return ContactSender(
             displayName: name.isEmpty ? address : name,
