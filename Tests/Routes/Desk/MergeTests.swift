@@ -76,16 +76,20 @@ import Testing
         }
     }
 
-    @Test func aLiveChatIsSuggestedToGoOnAlthoughItIsNewer() async throws {
+    @Test func anUnverifiedChatCannotGoOnInPlaceOfAVerifiedCase() async throws {
         try await withOffice { office, node in
             try await node.ctl("widget add shop")
             let chat = try await node.ctl(
                 "chat begin shop 'Where is my sofa?'",
                 as: node.client("none")
             )[0]["id"].text
-            let eva = try await node.signIn("eva")
-            try await eva.visit("/merge/\(office.cases[0])?with=\(chat)")
-            check(try eva.find("[name=keep][checked]").value, is: chat)
+            let (eva, email) = (try await node.signIn("eva"), office.cases[0])
+            for path in ["\(email)?with=\(chat)", "\(chat)?with=\(email)&keep=\(chat)"] {
+                try await eva.visit("/merge/\(path)")
+                check(try eva.find("[name=keep][checked]").value, is: email)
+                check(try eva.find("[name=keep][disabled]").value, is: chat)
+            }
+            eva.see(1, of: ".side .unverified")
             eva.see("sees none of these replies in the chat", in: ifOlderGoesOn)
         }
     }

@@ -53,7 +53,7 @@ struct MergePage {
         let rows = candidates.map { other -> HTML in
             """
             <li><a href="\(Self.path(record.id, with: other.id, view))">\(Icon.of(other.channel).html(t.word(for: other.channel)))\
-            <span class="cut"><b>\(other.title)</b> \(t.customer(of: other))</span>\(Frame.status(other.status, t))\(Frame.time(other.createdAtMs))</a></li>
+            <span class="cut"><b>\(other.title)</b> \(t.markedCustomer(of: other))</span>\(Frame.status(other.status, t))\(Frame.time(other.createdAtMs))</a></li>
             """
         }
         let isSearch = !values["q"].isEmpty
@@ -77,8 +77,10 @@ struct MergePage {
     private var comparison: HTML {
         let (older, newer) = (pair[0].record, pair[1].record)
         let other = older.id == record.id ? newer : older
-        let suggested = Self.reach(of: newer) > Self.reach(of: older) ? newer : older
-        let kept = [older, newer].first { $0.id == CaseID(values["keep"]) } ?? suggested
+        let preferred =
+            Self.reach(of: newer) > Self.reach(of: older) ? [newer, older] : [older, newer]
+        let choices = preferred.filter(mayGoOn)
+        let kept = choices.first { $0.id == CaseID(values["keep"]) } ?? choices[0]
         let mayMerge = pair.allSatisfy { $0.record.actions.contains("merge") }
         let obstacle =
             pair.allSatisfy(\.record.takesMerge)
@@ -99,6 +101,12 @@ struct MergePage {
             """
     }
 
+    /// False for an unverified case beside a verified one: a stranger would get the customer's replies.
+    /// True for at least one of the pair.
+    private func mayGoOn(_ record: Case) -> Bool {
+        !record.isUnverified || pair.allSatisfy(\.record.isUnverified)
+    }
+
     /// Ranks a case by how well it reaches its customer: 2 while they chat or are on the phone, 1 if
     /// a reply can reach them, and otherwise 0.
     private static func reach(of record: Case) -> Int {
@@ -117,10 +125,15 @@ struct MergePage {
             record.tags.isEmpty
             ? nil
             : "<dt>\(t("Tags"))</dt><dd>\(record.tags.map { #"<span class="tag">\#($0)</span>"# as HTML })</dd>"
+        let state = isKept ? " checked" : mayGoOn(record) ? "" : " disabled"
+        let reason: HTML? =
+            mayGoOn(record)
+            ? nil
+            : #"<small class="soon">\#(t("An unverified case can't go on in place of a verified one."))</small>"#
         return """
-            <div class="box side"><label><input type="radio" name="keep" value="\(record.id)" aria-describedby="title-\(record.id)"\(isKept ? " checked" : "")>\
+            <div class="box side"><label><input type="radio" name="keep" value="\(record.id)" aria-describedby="title-\(record.id)"\(state)>\
             <b>\(t("This one goes on"))</b><span class="tag push">\(Icon.of(record.channel).html())\(t.word(for: record.channel))</span></label>\
-            <h2 id="title-\(record.id)">\(record.title)</h2><dl><dt>\(t("Customer"))</dt><dd>\(t.customer(of: record))</dd>\
+            \(reason)<h2 id="title-\(record.id)">\(record.title)</h2><dl><dt>\(t("Customer"))</dt><dd>\(t.customer(of: record)) \(record.unverifiedMark(t))</dd>\
             <dt>\(t("Status"))</dt><dd>\(Frame.status(record.status, t))</dd><dt>\(t("Created"))</dt><dd>\(Frame.time(record.createdAtMs))</dd>\
             <dt>\(t("Assignee"))</dt><dd>\(owner)</dd>\(target)\(tags)</dl></div>
             """
@@ -144,7 +157,7 @@ struct MergePage {
         }
         return messages.sorted { $0.entry.atMs < $1.entry.atMs }.suffix(Self.previewMax).map {
             """
-            <li>\(Frame.time($0.entry.atMs))<span class="cut"><b>\($0.author)</b> \(String($0.entry.text.prefix(Self.previewCharactersMax)))</span>\
+            <li>\(Frame.time($0.entry.atMs))<span class="cut"><b>\($0.author)</b> \($0.entry.unverifiedMark(t)) \(String($0.entry.text.prefix(Self.previewCharactersMax)))</span>\
             <small class="cut">\($0.title)</small></li>
             """
         }
@@ -152,7 +165,7 @@ struct MergePage {
 
     /// Says who gets the replies if `target` goes on. The styles show it while that is the choice.
     private func outcome(_ target: Case, from source: Case) -> HTML {
-        let (kept, other) = (t.customer(of: target), t.customer(of: source))
+        let (kept, other) = (t.markedCustomer(of: target), t.markedCustomer(of: source))
         var warnings: [String] = []
         let isOnePerson = pair.allSatisfy { $0.record.belongs(to: customer) }
         if !isOnePerson, source.isLeftOut(of: target) {

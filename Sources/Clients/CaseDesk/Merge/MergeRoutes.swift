@@ -82,7 +82,7 @@ extension DeskRoutes {
             }
             page.candidates = try await client.cases.list(search, options: desk.options).cases
         }
-        page.candidates.removeAll { $0.id == id || $0.isOutline || !$0.takesMerge }
+        page.candidates.removeAll { $0.id == id || !$0.takesMerge }
         return page
     }
 }
