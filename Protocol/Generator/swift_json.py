@@ -15,11 +15,10 @@ from swift_text import block, generated, listed, source, write
 from swift_types import PB, TYPES
 
 KEYS = {
-    "Case.whole": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
+    "Case": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread mentions? entry_count
         first_response_at deliveries draft scheduled_reply actions is_sample spam visitor call call_count needs_call_back""",
-    "Case.outline": "id is_outline title requester created_at closed_at",
     "Mention": "name by entry at",
     "Requester": "principal? name? address? phone?",
     "NamedValue": "name value",
@@ -62,7 +61,8 @@ KEYS = {
     "BoardAgent": "name presence in_hand maximum",
     "BoardLine": "queue team? count=waiting oldest_at obstacle=@obstacleText?",
 
-    "Customer": "id version name? company? language? identities addresses phones notes merges crm_link?",
+    "Customer": "id version name? company? language? identities addresses phones notes merges history crm_link?",
+    "CustomerEvent": "field from? to? by at",
     "CustomerNote": "number text by at",
     "CustomerMerge": "number name? identities by at",
     "CustomerReceipt": "id version",

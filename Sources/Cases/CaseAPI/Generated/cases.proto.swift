@@ -1276,10 +1276,6 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.owner }
     }
     /// Matches only cases of the requester with this principal ID.
-    ///
-    /// If an agent can see one of these cases, the list also includes summaries of the requester's
-    /// cases in other teams. This requires that no other filter except `words` is set. Summaries are
-    /// also included when `words` is an address, a phone number or a case ID.
     public var requester: String {
         get { box.value.requester }
         _modify { Box.makeUnique(&box); yield &box.value.requester }
@@ -2146,7 +2142,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var replies: ListRepliesResponse = .init()
         internal var customer: Customer?
         internal var customersCaseCount: UInt64 = 0
-        internal var suggestedCustomer: Customer?
+        internal var otherTeamsCaseCount: UInt64 = 0
         internal var fields: [CustomField] = []
         internal var aids: WritingAids?
         internal var views: [CountedView] = []
@@ -2155,11 +2151,11 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(350, self.otherTeamsCaseCount)
             writer.plain(320, self.hasTargets)
             writer.repeated(210, self.views)
             writer.optional(180, self.aids)
             writer.repeated(150, self.fields)
-            writer.optional(132, self.suggestedCustomer)
             writer.plain(131, self.customersCaseCount)
             writer.optional(130, self.customer)
             writer.unlessEmpty(10, self.replies)
@@ -2187,11 +2183,11 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             if let value: ListRepliesResponse = try reader.optional(10) { self.replies = value }
             self.customer = try reader.optional(130)
             self.customersCaseCount = try reader.plain(131)
-            self.suggestedCustomer = try reader.optional(132)
             self.fields = try reader.repeated(150)
             self.aids = try reader.optional(180)
             self.views = try reader.repeated(210)
             self.hasTargets = try reader.plain(320)
+            self.otherTeamsCaseCount = try reader.plain(350)
         }
     }
 
@@ -2258,11 +2254,10 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.customersCaseCount }
         _modify { Box.makeUnique(&box); yield &box.value.customersCaseCount }
     }
-    /// Another known customer, who has the address or number that the visitor of `opened` typed. The
-    /// two may be the same person, but nothing proves it.
-    public var suggestedCustomer: Customer? {
-        get { box.value.suggestedCustomer }
-        _modify { Box.makeUnique(&box); yield &box.value.suggestedCustomer }
+    /// The number of that customer's further cases, which belong to other teams. For agents only.
+    public var otherTeamsCaseCount: UInt64 {
+        get { box.value.otherTeamsCaseCount }
+        _modify { Box.makeUnique(&box); yield &box.value.otherTeamsCaseCount }
     }
     /// The definitions of custom fields. Set only if the request has a `case_id`.
     public var fields: [CustomField] {
@@ -2296,7 +2291,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 132: "suggested_customer", 150: "fields", 180: "aids", 210: "views", 320: "has_targets"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "counts", 2: "waiting", 3: "opened", 4: "viewers", 5: "lists", 6: "history", 7: "customers_cases", 8: "queues", 9: "principals", 10: "replies", 130: "customer", 131: "customers_case_count", 350: "other_teams_case_count", 150: "fields", 180: "aids", 210: "views", 320: "has_targets"] }
 }
 
 /// The parts of the knowledge base and the AI agent that can help an agent to write.

@@ -30,10 +30,14 @@ public struct Customer: Hashable, Sendable, CallMessage {
     public var crmLink: String = ""
     /// The name that the profile itself has. Empty if `name` comes from a case.
     public var profileName: String = ""
+    /// The profile's changes, oldest first: the latest 100, and always those that added its present
+    /// identities. Only `Get` returns them.
+    public var history: [CustomerEvent] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(350, self.history)
         writer.plain(320, self.profileName)
         writer.plain(11, self.crmLink)
         writer.repeated(10, self.merges)
@@ -61,9 +65,49 @@ public struct Customer: Hashable, Sendable, CallMessage {
         self.merges = try reader.repeated(10)
         self.crmLink = try reader.plain(11)
         self.profileName = try reader.plain(320)
+        self.history = try reader.repeated(350)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link", 320: "profile_name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link", 320: "profile_name", 350: "history"] }
+}
+
+/// A change of a profile.
+public struct CustomerEvent: Hashable, Sendable, CallMessage {
+    /// `profile` for its creation, or `name`, `company`, `language`, `identity`, `note` or `merge`.
+    public var field: String = ""
+    /// The earlier value, the removed identity, the removed note's number, or an identity that left
+    /// when a merge was undone. `(erased)` stands for the identity of somebody who has been erased.
+    public var from: String = ""
+    /// The new value, the added identity, the added note's number, or an identity that a merge added.
+    public var to: String = ""
+    /// The directory name of the person who made the change.
+    public var by: String = ""
+    /// That person's display name.
+    public var byName: String = ""
+    /// The time of the change.
+    package var atMs: Int64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.atMs)
+        writer.plain(5, self.byName)
+        writer.plain(4, self.by)
+        writer.plain(3, self.to)
+        writer.plain(2, self.from)
+        writer.plain(1, self.field)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.field = try reader.plain(1)
+        self.from = try reader.plain(2)
+        self.to = try reader.plain(3)
+        self.by = try reader.plain(4)
+        self.byName = try reader.plain(5)
+        self.atMs = try reader.plain(6)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "field", 2: "from", 3: "to", 4: "by", 5: "by_name", 6: "at"] }
 }
 
 /// A note about a customer. Only staff can read it.
@@ -175,10 +219,12 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage, CustomReflectab
         internal var cases: [Case] = []
         internal var nextPageToken: String = ""
         internal var caseCount: UInt64 = 0
+        internal var otherTeamsCaseCount: UInt64 = 0
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(350, self.otherTeamsCaseCount)
             writer.plain(4, self.caseCount)
             writer.plain(3, self.nextPageToken)
             writer.repeated(2, self.cases)
@@ -190,6 +236,7 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage, CustomReflectab
             self.cases = try reader.repeated(2)
             self.nextPageToken = try reader.plain(3)
             self.caseCount = try reader.plain(4)
+            self.otherTeamsCaseCount = try reader.plain(350)
         }
     }
 
@@ -200,8 +247,7 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage, CustomReflectab
         get { box.value.customer }
         _modify { Box.makeUnique(&box); yield &box.value.customer }
     }
-    /// Active cases, newest first, followed by ended ones. An agent who can see one of the customer's
-    /// cases gets those of other teams as outlines.
+    /// Active cases, newest first, followed by ended ones. Only those that the caller may see.
     public var cases: [Case] {
         get { box.value.cases }
         _modify { Box.makeUnique(&box); yield &box.value.cases }
@@ -216,6 +262,11 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage, CustomReflectab
         get { box.value.caseCount }
         _modify { Box.makeUnique(&box); yield &box.value.caseCount }
     }
+    /// The number of further cases, which belong to other teams. For agents only.
+    public var otherTeamsCaseCount: UInt64 {
+        get { box.value.otherTeamsCaseCount }
+        _modify { Box.makeUnique(&box); yield &box.value.otherTeamsCaseCount }
+    }
 
     public init(
     ) {
@@ -228,7 +279,7 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage, CustomReflectab
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "cases", 3: "next_page_token", 4: "case_count"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "cases", 3: "next_page_token", 4: "case_count", 350: "other_teams_case_count"] }
 }
 
 /// A search for customers.

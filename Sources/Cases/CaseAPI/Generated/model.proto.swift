@@ -1100,7 +1100,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var turn: UInt32 = 0
         internal var helpCalls: [SupervisorAlert] = []
         internal var draft: Draft?
-        internal var isOutline: Bool = false
         internal var noAnswer: Bool = false
         internal var isRejected: Bool = false
         internal var senders: [Sender] = []
@@ -1142,7 +1141,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(46, self.unread)
             writer.plain(45, self.noWay)
             writer.repeated(44, self.copies)
-            writer.plain(43, self.isOutline)
             writer.plain(42, self.turn)
             writer.optional(41, self.draft)
             writer.plain(40, self.queuedAtMs)
@@ -1220,7 +1218,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.queuedAtMs = try reader.plain(40)
             self.draft = try reader.optional(41)
             self.turn = try reader.plain(42)
-            self.isOutline = try reader.plain(43)
             self.copies = try reader.repeated(44)
             self.noWay = try reader.plain(45)
             self.unread = try reader.plain(46)
@@ -1263,8 +1260,8 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.version }
         _modify { Box.makeUnique(&box); yield &box.value.version }
     }
-    /// The current status. An outline has none. The Swift client reads that, and a status that is
-    /// newer than itself, as closed if the case has ended and as open otherwise.
+    /// The current status. The Swift client reads a status that is newer than itself as closed if the
+    /// case has ended, and as open otherwise.
     public var statusIfKnown: CaseStatus? {
         get { box.value.statusIfKnown }
         _modify { Box.makeUnique(&box); yield &box.value.statusIfKnown }
@@ -1472,12 +1469,6 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.draft }
         _modify { Box.makeUnique(&box); yield &box.value.draft }
     }
-    /// True if this is only a summary of another team's case. The caller sees it because they serve
-    /// the same customer. Only the ID, number, title, requester, creation time and end time are set.
-    public var isOutline: Bool {
-        get { box.value.isOutline }
-        _modify { Box.makeUnique(&box); yield &box.value.isOutline }
-    }
     /// True if the case became active again because its wait for an answer timed out. The next message
     /// clears the flag. Staff only.
     public var noAnswer: Bool {
@@ -1576,7 +1567,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 43: "is_outline", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1584,8 +1575,8 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         set { idText = newValue.description }
     }
 
-    /// The current status. An outline has none. The Swift client reads that, and a status that is
-    /// newer than itself, as closed if the case has ended and as open otherwise.
+    /// The current status. The Swift client reads a status that is newer than itself as closed if the
+    /// case has ended, and as open otherwise.
     public var status: CaseStatus {
         get { statusIfKnown ?? (closedAtMs == 0 ? .open : .closed) }
         set { statusIfKnown = newValue }

@@ -149,6 +149,7 @@ message TestWebhookResponse
 message WebhookDeliveries
 message SkipEventRequest
 message Customer
+message CustomerEvent
 message CustomerNote
 message CustomerMerge
 message GetCustomerRequest
@@ -419,7 +420,6 @@ field Case 34 waits_for_customer waitsForCustomer bool plain
 field Case 40 queued_at queuedAt int64 plain
 field Case 41 draft draft Draft optional
 field Case 42 turn turn uint32 plain
-field Case 43 is_outline isOutline bool plain
 field Case 44 copies copies string repeated
 field Case 45 no_way noWay bool plain
 field Case 46 unread unread bool plain
@@ -904,6 +904,13 @@ field Customer 9 notes notes CustomerNote repeated
 field Customer 10 merges merges CustomerMerge repeated
 field Customer 11 crm_link crmLink string plain
 field Customer 320 profile_name profileName string plain
+field Customer 350 history history CustomerEvent repeated
+field CustomerEvent 1 field field string plain
+field CustomerEvent 2 from from string plain
+field CustomerEvent 3 to to string plain
+field CustomerEvent 4 by by string plain
+field CustomerEvent 5 by_name byName string plain
+field CustomerEvent 6 at at int64 plain
 field CustomerNote 1 number number uint64 plain
 field CustomerNote 2 text text string plain
 field CustomerNote 3 by by string plain
@@ -923,6 +930,7 @@ field CustomerResponse 1 customer customer Customer plain
 field CustomerResponse 2 cases cases Case repeated
 field CustomerResponse 3 next_page_token nextPageToken string plain
 field CustomerResponse 4 case_count caseCount uint64 plain
+field CustomerResponse 350 other_teams_case_count otherTeamsCaseCount uint64 plain
 field FindCustomersRequest 1 words words string plain
 field FindCustomersRequest 2 limit limit uint32 plain
 field FindCustomersRequest 3 profiles_only profilesOnly bool plain
@@ -1254,11 +1262,11 @@ field DeskResponse 9 principals principals ListPrincipalsResponse plain
 field DeskResponse 10 replies replies ListRepliesResponse plain
 field DeskResponse 130 customer customer Customer optional
 field DeskResponse 131 customers_case_count customersCaseCount uint64 plain
-field DeskResponse 132 suggested_customer suggestedCustomer Customer optional
 field DeskResponse 150 fields fields CustomField repeated
 field DeskResponse 180 aids aids WritingAids optional
 field DeskResponse 210 views views CountedView repeated
 field DeskResponse 320 has_targets hasTargets bool plain
+field DeskResponse 350 other_teams_case_count otherTeamsCaseCount uint64 plain
 field WritingAids 1 has_articles hasArticles bool plain
 field WritingAids 2 has_language_model hasLanguageModel bool plain
 field QueueCount 1 queue queue string plain

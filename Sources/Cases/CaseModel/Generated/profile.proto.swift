@@ -14,6 +14,8 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
     package var merges: [ProfileMerge]
     /// The last number that a note or a merge was given.
     package var lastNumber: UInt64
+    /// Oldest first.
+    package var history: [ProfileEvent]
 
     package init(
         id: CaseID,
@@ -22,7 +24,8 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
         identities: [PrincipalID] = [],
         notes: [ProfileNote] = [],
         merges: [ProfileMerge] = [],
-        lastNumber: UInt64 = 0
+        lastNumber: UInt64 = 0,
+        history: [ProfileEvent] = []
     ) {
         self.id = id
         self.version = version
@@ -31,9 +34,11 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
         self.notes = notes
         self.merges = merges
         self.lastNumber = lastNumber
+        self.history = history
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(8, self.history)
         writer.plain(7, self.lastNumber)
         writer.repeated(6, self.merges)
         writer.repeated(5, self.notes)
@@ -51,6 +56,55 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
         self.notes = try reader.repeated(5)
         self.merges = try reader.repeated(6)
         self.lastNumber = try reader.plain(7)
+        self.history = try reader.repeated(8)
+    }
+}
+
+/// One line of a profile's history. See `v1.CustomerEvent`.
+package struct ProfileEvent: Hashable, Sendable, ProtoMessage {
+    package var field: String
+    package var from: String
+    package var to: String
+    package var by: PrincipalID
+    package var at: Timestamp
+
+    package init(
+        field: String = "",
+        from: String = "",
+        to: String = "",
+        by: PrincipalID,
+        at: Timestamp
+    ) {
+        self.field = field
+        self.from = from
+        self.to = to
+        self.by = by
+        self.at = at
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.at)
+        writer.plain(4, self.by)
+        writer.plain(3, self.to)
+        writer.plain(2, self.from)
+        writer.plain(1, self.field)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.field = try reader.plain(1)
+        self.from = try reader.plain(2)
+        self.to = try reader.plain(3)
+        self.by = try reader.plain(4)
+        self.at = try reader.plain(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.field.hasSameBytes(as: right.field) else { return false }
+        guard left.from.hasSameBytes(as: right.from) else { return false }
+        guard left.to.hasSameBytes(as: right.to) else { return false }
+        guard left.by == right.by else { return false }
+        guard left.at == right.at else { return false }
+        return true
     }
 }
 
@@ -257,6 +311,8 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
     case merge(ProfileDetails, identities: [PrincipalID], notes: [ProfileNote])
     /// Holds the merge's number, or 0 for the latest.
     case undoMerge(UInt64)
+    /// Takes an erased person's identities out of the history of a profile that once had them.
+    case forget([PrincipalID])
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -264,6 +320,7 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
         case .change: 1
         case .merge: 2
         case .undoMerge: 3
+        case .forget: 4
         }
     }
 
@@ -279,6 +336,10 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
             writer.nest(2, since: end)
         case .undoMerge(let value3):
             writer.put(3, value3)
+        case .forget(let value1):
+            let end = writer.count
+            writer.repeated(1, value1)
+            writer.nest(4, since: end)
         }
     }
 
@@ -293,6 +354,11 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 3:
             self = .undoMerge(try reader.take())
+        case 4:
+            let outer = try reader.enter()
+            self = .forget(try reader.repeated(1))
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }

@@ -1,10 +1,12 @@
 import Primitives
 
-/// The limits on a profile's contents. Together they keep a profile near 100 kB.
+/// The limits on a profile's contents. Together they keep a profile below 200 kB.
 package enum ProfileLimits {
     /// The maximum number of identities. A list of the customer's cases asks for each of them.
     package static let identitiesMax = RequestLimits.contactsMax
     package static let notesMax = 50
+    /// The number of lines that a history keeps. It is well above `identitiesMax`, whose lines stay.
+    package static let historyMax = 100
 }
 
 /// The rules of a customer's profile.
@@ -40,7 +42,9 @@ extension ProfileRecord {
                 throw .invalid(field: "number", reason: "is no merge of this customer")
             }
             next.undo(merge)
+        case .forget(let identities): next.forget(identities)
         }
+        next.record(command, since: self, at: time)
         guard !next.identities.isEmpty else {
             throw .invalid(field: "identities", reason: "one must remain")
         }

@@ -56,7 +56,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var isUnread: Bool
         internal var words: CaseWords?
         internal var updatedSince: Timestamp?
-        internal var includesOthers: Bool
         internal var sort: CaseSort
         internal var after: CaseSortKey?
         internal var limit: Int
@@ -77,7 +76,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             isUnread: Bool = false,
             words: CaseWords? = nil,
             updatedSince: Timestamp? = nil,
-            includesOthers: Bool = false,
             sort: CaseSort = CaseSort.created,
             after: CaseSortKey? = nil,
             limit: Int = 100,
@@ -97,7 +95,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isUnread = isUnread
             self.words = words
             self.updatedSince = updatedSince
-            self.includesOthers = includesOthers
             self.sort = sort
             self.after = after
             self.limit = limit
@@ -111,7 +108,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(18, self.limit)
             writer.optional(17, self.after)
             writer.plain(16, self.sort)
-            writer.plain(15, self.includesOthers)
             writer.optional(14, self.updatedSince)
             writer.optional(12, self.words)
             writer.plain(11, self.isUnread)
@@ -141,7 +137,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isUnread = try reader.plain(11)
             self.words = try reader.optional(12)
             self.updatedSince = try reader.optional(14)
-            self.includesOthers = try reader.plain(15)
             self.sort = try reader.plain(16)
             self.after = try reader.optional(17)
             self.limit = try reader.plain(18)
@@ -163,7 +158,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.isUnread == right.isUnread else { return false }
             guard left.words == right.words else { return false }
             guard left.updatedSince == right.updatedSince else { return false }
-            guard left.includesOthers == right.includesOthers else { return false }
             guard left.sort == right.sort else { return false }
             guard left.after == right.after else { return false }
             guard left.limit == right.limit else { return false }
@@ -242,11 +236,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.updatedSince }
         _modify { Box.makeUnique(&box); yield &box.value.updatedSince }
     }
-    /// Also returns cases that `scope` may not see. The calling code must redact them.
-    package var includesOthers: Bool {
-        get { box.value.includesOthers }
-        _modify { Box.makeUnique(&box); yield &box.value.includesOthers }
-    }
     /// The sort order.
     package var sort: CaseSort {
         get { box.value.sort }
@@ -287,14 +276,13 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isUnread: Bool = false,
         words: CaseWords? = nil,
         updatedSince: Timestamp? = nil,
-        includesOthers: Bool = false,
         sort: CaseSort = CaseSort.created,
         after: CaseSortKey? = nil,
         limit: Int = 100,
         isInCall: Bool = false,
         mentioned: PrincipalID? = nil
     ) {
-        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, updatedSince: updatedSince, includesOthers: includesOthers, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned))
+        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, updatedSince: updatedSince, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -30,7 +30,7 @@ struct ProfileTable {
         if let old { try removeKeys(of: old, words: before.subtracting(words)) }
         let id = profile.id
         try sql.run("INSERT OR REPLACE INTO profiles VALUES (?, NULL, ?)", id, profile.encodedBytes)
-        for identity in profile.identities {
+        for identity in profile.keys {
             try sql.run(
                 "INSERT OR IGNORE INTO profile_identities VALUES (?, ?)",
                 identity.rawValue,
@@ -52,7 +52,7 @@ struct ProfileTable {
     }
 
     private func removeKeys(of profile: ProfileRecord, words: Set<[UInt8]>) throws(StoreError) {
-        for identity in profile.identities {
+        for identity in profile.keys {
             let delete = "DELETE FROM profile_identities WHERE identity = ? AND profile = ?"
             try sql.run(delete, identity.rawValue, profile.id)
         }
@@ -64,4 +64,9 @@ struct ProfileTable {
             )
         }
     }
+}
+
+extension ProfileRecord {
+    /// The profile's rows in `profile_identities`.
+    var keys: [PrincipalID] { identities + formerIdentities.map(\.asFormer) }
 }

@@ -39,8 +39,9 @@ extension ShardWriter {
         case .failure(let refusal): return .refused(refusal)
         case .success(let profile):
             try profiles.save(profile, over: old)
-            // Erasing that person later will not come to this shard, so its log forgets them now.
-            if !before.identities.allSatisfy(profile.identities.contains) { noteErasure() }
+            // Erasing a person who has left the profile reaches only its history, so the log
+            // forgets the rest now.
+            if !before.keys.allSatisfy(profile.keys.contains) { noteErasure() }
             return .profile(ProfileReceipt(id: profile.id, version: profile.version))
         }
     }

@@ -100,5 +100,5 @@ extension CaseQuery {
     }
 
     /// True if the query names a customer, or a customer asks.
-    var isOfRequester: Bool { !requesters.isEmpty || scope?.role == .requester && !includesOthers }
+    var isOfRequester: Bool { !requesters.isEmpty || scope?.role == .requester }
 }

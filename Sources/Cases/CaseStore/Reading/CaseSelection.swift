@@ -178,7 +178,6 @@ struct CaseSelection {
         {
             add("status <> \(CaseStatus.deleted.rawValue)")
         }
-        guard !query.includesOthers else { return }
         switch actor.role {
         case .requester:
             addAny("requester", ([actor.id] + actor.aliases).map(\.rawValue))
@@ -272,9 +271,7 @@ struct CaseSelection {
 
     /// Checks the conditions that SQL columns can't express.
     func admits(_ record: CaseRecord) -> Bool {
-        if let actor = query.scope, !query.includesOthers, !CaseMachine.maySee(actor, record) {
-            return false
-        }
+        if let actor = query.scope, !CaseMachine.maySee(actor, record) { return false }
         if case .stage(let stage, _) = part, record.stage != stage { return false }
         if let words = query.words, !words.fit(record) { return false }
         guard let tag = query.tag else { return true }

@@ -12,9 +12,6 @@ package struct CaseWords: Hashable, Sendable {
     private let number: [UInt8]
     private let id: CaseID?
 
-    /// True if the search text is a mail address, a phone number or a case id.
-    package var isName: Bool { id != nil || !number.isEmpty || ContactURI.mail(text) != nil }
-
     /// The search text is treated as a phone number only if it has at least this many digits. Fewer
     /// digits could be part of an order number.
     private static let digitsMin = 5

@@ -26,7 +26,7 @@ extension CaseQuery {
 
     /// The sets of rows that a lookup or a count reads one by one.
     var indexedRows: [CaseSelection.Rows] {
-        guard scope?.role == .agent, !includesOthers else { return [.all] }
+        guard scope?.role == .agent else { return [.all] }
         return isOfUnowned ? [.ownTeams, .doubtful] : [.ownTeams, .ownElsewhere, .doubtful]
     }
 }

@@ -83,7 +83,7 @@ extension ShardReader {
         guard let index else { return TextPage(rebuiltSince: try state().shardTime) }
         let (limit, reach) = (Self.page(query.limit), index.reach)
         var filter = query.filter
-        (filter.sort, filter.after, filter.includesOthers) = (.createdDescending, nil, false)
+        (filter.sort, filter.after) = (.createdDescending, nil)
         var lookups: [Lookup] = []
         for selection in [.archived, .all].compactMap({ CaseSelection(filter, of: $0) }) {
             lookups.append((selection, try statement(selection.oneSQL, selection.values)))

@@ -16,17 +16,26 @@ struct ExportedCustomer: Encodable {
         let at: Date
     }
 
+    struct Change: Encodable {
+        let field, from, to, by: String
+        let at: Date
+    }
+
     let id, name, company, language: String
     let identities: [String]
     let notes: [Note]
     /// The names of the customers who were merged into this one.
     let otherNames: [String]
+    let history: [Change]
 
     init(_ customer: Customer) {
         (id, name, company) = (customer.id, customer.name, customer.company)
         (language, identities) = (customer.language, customer.identities)
         notes = customer.notes.map { Note(text: $0.text, by: $0.by, at: $0.at) }
         otherNames = customer.merges.map(\.name).filter { !$0.isEmpty }
+        history = customer.history.map {
+            Change(field: $0.field, from: $0.from, to: $0.to, by: $0.by, at: $0.at)
+        }
     }
 }
 

@@ -338,6 +338,14 @@ extension Webhook {
     }
 }
 
+extension CustomerEvent {
+    /// The time of the change.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
 extension CustomerNote {
     /// The time at which the note was written.
     public var at: Date {

@@ -29,7 +29,7 @@ extension Session {
         lines.add("queue", record.queue)
         lines.add("team", record.team)
         lines.add("priority", label(record.priority))
-        lines.add("requester", Self.people(record.requester))
+        lines.add("requester", record.marking(Self.people(record.requester)))
         lines.add("cc", record.copies.joined(separator: ", "))
         lines.add("channel", label(record.channel))
         for fact in record.channelInfo { lines.add("  \(fact.name)", fact.value) }
@@ -137,9 +137,9 @@ extension PendingDelivery {
     }
 }
 
-extension Case: JSONConvertible {
-    /// A case of another team has only the keys that the caller may see.
-    var json: JSONValue { isOutline ? outline : whole }
+extension Case {
+    /// Adds the mark of an unverified customer to a text about the case.
+    func marking(_ text: String) -> String { isUnverified ? "\(text) (Unverified)" : text }
 
     var fieldsByName: JSONValue { .object(fields.map { .init($0.name, .string($0.value)) }) }
 

@@ -55,7 +55,7 @@ extension CaseEntry {
 
     /// Reasons to doubt that a mail comes from its claimed sender.
     private var doubts: [String] {
-        interaction.compactMap { fact -> String? in
+        let facts = interaction.compactMap { fact -> String? in
             switch (fact.name, fact.value) {
             case ("through", let address): "through \(address)"
             case ("sender", "forged"), ("sender", "own-address"): "unverified sender"
@@ -63,6 +63,7 @@ extension CaseEntry {
             default: nil
             }
         }
+        return isUnverified && !facts.contains("unverified sender") ? ["Unverified"] + facts : facts
     }
 
     /// A one-line summary of the entry.

@@ -88,8 +88,7 @@ struct ListCommand: SessionCommand {
             Without --status, lists all cases except deleted ones, which supervisors find with \
             --status deleted. Work lists (by queue, team or owner, or with --order work, queue or due) \
             also omit archived cases. --find and --requester list closed cases last, with their closing \
-            date. An agent who searches by a customer's address or number also sees the title and \
-            date of that customer's cases in other teams. JSON: one case per line.
+            date. JSON: one case per line.
 
             EXAMPLES
               casectl case list --find "berg invoice"
@@ -232,10 +231,9 @@ struct ListCommand: SessionCommand {
         )
         let ended = showsEnds ? [Times.text(record.closedAtMs)] : []
         table.add(
-            [record.idText] + (record.isOutline ? ["", ""] : [status, priority])
-                + [record.queue, record.owner, time] + ended + [
-                    Self.customer(record.requester), record.title,
-                ]
+            [record.idText, status, priority, record.queue, record.owner, time] + ended + [
+                record.marking(Self.customer(record.requester)), record.title,
+            ]
         )
     }
 

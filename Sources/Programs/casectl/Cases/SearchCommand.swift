@@ -73,7 +73,7 @@ struct SearchCommand: SessionCommand {
         let head = [
             record.idText, String(Times.text(record.createdAtMs).prefix(10)),
             record.mergedInto.map { "merged into \($0)" } ?? session.label(record.statusIfKnown),
-            marked(hit.title),
+            record.marking(marked(hit.title)),
         ]
         let passages = hit.passages.map { passage in
             let author = passage.author + (passage.isNote ? " (internal note)" : "")

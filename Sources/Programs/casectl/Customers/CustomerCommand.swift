@@ -33,7 +33,8 @@ struct CustomerCommand: AsyncParsableCommand {
 
     struct Show: SessionCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Show a customer, and their cases over all channels.",
+            abstract:
+                "Show a customer, their profile's history, and their cases over all channels.",
             discussion: "JSON: one object, with the cases under \"cases\"."
         )
 
@@ -52,15 +53,18 @@ struct CustomerCommand: AsyncParsableCommand {
             }
             var table = Table("ID", "STATUS", "CHANNEL", "CREATED", "TITLE")
             for record in cases {
-                let state =
-                    record.isOutline
-                    ? ["", ""]
-                    : [session.label(record.statusIfKnown), session.label(record.channel)]
-                table.add([record.idText] + state + [Times.text(record.createdAtMs), record.title])
+                let state = [session.label(record.statusIfKnown), session.label(record.channel)]
+                table.add(
+                    [record.idText] + state + [
+                        Times.text(record.createdAtMs), record.marking(record.title),
+                    ]
+                )
             }
+            let count = page.otherTeamsCaseCount
+            let others = count == 0 ? "" : "and \(count) in other teams\n"
             try session.show(
-                page.customer.json + ["cases": cases],
-                page.customer.text + "\n" + table.text
+                page.customer.json + ["cases": cases, "other_teams_case_count": count],
+                page.customer.text + "\n" + table.text + others
             )
         }
     }
@@ -152,6 +156,11 @@ extension Customer {
                 separator: ", "
             )
             lines.add("merge \(merge.number)", "\(who) (\(merge.by), \(Times.text(merge.atMs)))")
+        }
+        for line in history {
+            let values = [line.from, line.to].map { $0.isEmpty ? "-" : $0 }.joined(separator: " → ")
+            let change = line.field == "profile" ? "created" : "\(line.field) \(values)"
+            lines.add("history", "\(change) (\(line.by), \(Times.text(line.atMs)))")
         }
         return lines.text
     }

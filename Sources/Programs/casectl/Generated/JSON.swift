@@ -3,8 +3,8 @@
 import CaseClient
 import CaseLabels
 
-extension Case {
-    var whole: JSONValue {
+extension Case: JSONConvertible {
+    var json: JSONValue {
         [
             "id": idText,
             "version": version,
@@ -53,19 +53,6 @@ extension Case {
             "call": call,
             "call_count": callCount,
             "needs_call_back": needsCallBack
-        ]
-    }
-}
-
-extension Case {
-    var outline: JSONValue {
-        [
-            "id": idText,
-            "is_outline": isOutline,
-            "title": title,
-            "requester": requester,
-            "created_at": Times.json(createdAtMs),
-            "closed_at": Times.json(closedAtMs)
         ]
     }
 }
@@ -538,7 +525,20 @@ extension Customer: JSONConvertible {
             "phones": phones,
             "notes": notes,
             "merges": merges,
+            "history": history,
             "crm_link": JSONValue.optional(crmLink)
+        ]
+    }
+}
+
+extension CustomerEvent: JSONConvertible {
+    var json: JSONValue {
+        [
+            "field": field,
+            "from": JSONValue.optional(from),
+            "to": JSONValue.optional(to),
+            "by": by,
+            "at": Times.json(atMs)
         ]
     }
 }

@@ -16,7 +16,6 @@ enum ShardQuestion {
         4: GetRawMessage.self,
         5: ListCases.self,
         6: CountCases.self,
-        7: ReadServed.self,
         8: ReadRecord.self,
         9: ReadKey.self,
         10: ReadClaim.self,
@@ -58,7 +57,6 @@ extension VerifyCase { static let fieldNumber: UInt64 = 3 }
 extension GetRawMessage { static let fieldNumber: UInt64 = 4 }
 extension ListCases { static let fieldNumber: UInt64 = 5 }
 extension CountCases { static let fieldNumber: UInt64 = 6 }
-extension ReadServed { static let fieldNumber: UInt64 = 7 }
 extension ReadRecord { static let fieldNumber: UInt64 = 8 }
 extension ReadKey { static let fieldNumber: UInt64 = 9 }
 extension ReadClaim { static let fieldNumber: UInt64 = 10 }
@@ -643,31 +641,6 @@ package struct CountCases: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.queries = try reader.repeated(1)
-    }
-}
-
-/// Filters the given customers. Returns only those with a case in this shard that the caller can
-/// see.
-package struct ReadServed: Hashable, Sendable, ProtoMessage {
-    package var caller: Actor
-    package var customers: [PrincipalID]
-
-    package init(
-        caller: Actor,
-        customers: [PrincipalID] = []
-    ) {
-        self.caller = caller
-        self.customers = customers
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(2, self.customers)
-        writer.plain(1, self.caller)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caller = try reader.plain(1)
-        self.customers = try reader.repeated(2)
     }
 }
 
@@ -1888,22 +1861,27 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
     package var reason: StaffNotification.Reason
     /// The time of the event.
     package var at: Timestamp
+    /// True if the case's customer is unverified.
+    package var isUnverified: Bool
 
     package init(
         recipient: PrincipalID,
         caseID: CaseID,
         title: String = "",
         reason: StaffNotification.Reason,
-        at: Timestamp
+        at: Timestamp,
+        isUnverified: Bool = false
     ) {
         self.recipient = recipient
         self.caseID = caseID
         self.title = title
         self.reason = reason
         self.at = at
+        self.isUnverified = isUnverified
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(350, self.isUnverified)
         writer.plain(5, self.at)
         writer.plain(4, self.reason)
         writer.plain(3, self.title)
@@ -1917,6 +1895,7 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
         self.title = try reader.plain(3)
         self.reason = try reader.plain(4)
         self.at = try reader.plain(5)
+        self.isUnverified = try reader.plain(350)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1925,6 +1904,7 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
         guard left.title.hasSameBytes(as: right.title) else { return false }
         guard left.reason == right.reason else { return false }
         guard left.at == right.at else { return false }
+        guard left.isUnverified == right.isUnverified else { return false }
         return true
     }
 }

@@ -49,20 +49,6 @@ extension Case {
     }
 }
 
-extension Case {
-    /// Creates a summary of a case with only a few fields. It is shown to agents of other teams who
-    /// handle another case of the same customer.
-    package init(outline record: CaseRecord) {
-        self.init()
-        isOutline = true
-        idText = record.id.description
-        title = record.title
-        requester = record.requester
-        createdAtMs = record.createdAt.rawValue
-        closedAtMs = record.closedAt?.rawValue ?? 0
-    }
-}
-
 extension PhoneCall {
     init(showing call: PhoneCallRecord) {
         self.init(call)

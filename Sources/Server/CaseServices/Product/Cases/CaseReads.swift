@@ -282,14 +282,3 @@ extension ListCases: ShardQuery {
         return page
     }
 }
-
-extension ReadServed: ShardQuery {
-    func read(_ shard: ShardReader) throws -> [PrincipalID] {
-        var query = CaseQuery(scope: caller)
-        query.limit = 1
-        return try customers.filter { customer in
-            query.requesters = [customer]
-            return try !shard.list(query).records.isEmpty
-        }
-    }
-}

@@ -67,18 +67,31 @@ struct CasesService: Sendable {
         guard customers.writesProfile(requester, by: command.actor) else {
             return finish(command, scope, shard, reply)
         }
+        propose(command, scope, shard, reply) {
+            try await customers.writeProfile(of: requester, scope, by: command.actor)
+        }
+    }
+
+    /// Proposes a command, and answers once the customer's profile has followed it.
+    private func propose(
+        _ command: CaseCommand,
+        _ scope: IdempotencyScope,
+        _ shard: GroupRoute<ShardMachine>,
+        _ reply: MessageReply<Receipt>,
+        then writeProfile: @escaping @Sendable () async throws -> Void
+    ) {
         assignments.propose(command, scope: scope, to: shard) { result in
             Task {
                 var result = result
                 do {
-                    if case .success = result {
-                        try await customers.writeProfile(of: requester, scope, by: command.actor)
-                    }
+                    if case .success = result { try await writeProfile() }
                 } catch {
-                    // The case exists. The client's retry gets its receipt, and ends the work.
+                    // The command is applied. The client's retry gets its receipt, and ends the work.
                     result = .failure(WireError(ReplicaFailure.outcomeUnknown))
                 }
-                reply.answer(result) { Receipt($0, key: scope.key) }
+                reply.answer(result, metadata: context.guidance(shard)) {
+                    Receipt($0, key: scope.key)
+                }
             }
         }
     }
@@ -181,6 +194,14 @@ struct CasesService: Sendable {
             }
         }
         if let merger = CaseMerger(command, scope) { return context.run(merger, reply: answer) }
+        if case .update(let update) = command.action, command.actor.role.isPerson,
+            update.requesterAddress != nil || update.requesterPhone != nil, let id = command.target
+        {
+            return propose(command, scope, shard, reply) { [context] in
+                try await CustomerService(context: context)
+                    .joinContacts(of: id, after: update, scope, by: command.actor)
+            }
+        }
         if [.delete, .erase].contains(command.action.name) {
             return context.remove(command, scope, in: shard, reply: answer)
         }

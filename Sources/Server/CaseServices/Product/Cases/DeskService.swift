@@ -166,11 +166,8 @@ struct DeskService: Sendable {
         page.customersCases.nextPageToken = found.nextPageToken
         guard actor.role != .aiAgent else { return }
         page.customer = found.customer
-        page.suggestedCustomer = try await customers.suggestion(
-            for: record,
-            of: found.customer,
-            by: actor
-        )
+        page.customer?.history = []
+        page.otherTeamsCaseCount = found.otherTeamsCaseCount
     }
 
     /// Returns the other staff who are viewing the case. Returns an empty list if the coordinator

@@ -64,7 +64,6 @@ struct ListService: Sendable {
             try CasesService.requireReader(actor)
             var query = try cases.context.query(request, actor)
             if request.statuses.isEmpty, !request.isOfWork { query.statuses.append(.archived) }
-            query.includesOthers = actor.role == .agent && request.isOfCustomer
             let deadline = NIODeadline.now() + .milliseconds(Self.searchMilliseconds)
             pages(query, [], by: deadline, reply) { [query, cases] page, consistency in
                 let state = cases.context.system.machine.version.state
@@ -91,65 +90,17 @@ struct ListService: Sendable {
         _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
     ) {
         page(query, isWhole: !query.isByIndexes, reply) { [self] page, consistency in
-            customers(query, page.records, consistency, reply) { [self] records in
-                let found = found + records
-                let remaining = query.limit - records.count
-                let bytes = found.reduce(0) { $0 + $1.pageBytes }
-                let isTime = NIODeadline.now() < deadline && bytes < Self.searchBytesMax
-                guard let next = page.next, remaining > 0, isTime, !reply.context.isCancelled else {
-                    return done(CasePage(records: found, next: page.next), consistency)
-                }
-                var rest = query
-                rest.after = next
-                rest.limit = remaining
-                // The permission check removed some of this customer's cases, because they belong
-                // to teams that the caller is not in. Do not fetch such cases for the remaining
-                // pages.
-                if records.count < page.records.count, !query.requesters.isEmpty {
-                    rest.includesOthers = false
-                }
-                pages(rest, found, by: deadline, reply, done)
+            let found = found + page.records
+            let remaining = query.limit - page.records.count
+            let bytes = found.reduce(0) { $0 + $1.pageBytes }
+            let isTime = NIODeadline.now() < deadline && bytes < Self.searchBytesMax
+            guard let next = page.next, remaining > 0, isTime, !reply.context.isCancelled else {
+                return done(CasePage(records: found, next: page.next), consistency)
             }
-        }
-    }
-
-    /// Removes the cases that the caller may not see. As an exception, if the caller can see at
-    /// least one case of a customer, that customer's other cases are kept too.
-    private func customers(
-        _ query: CaseQuery,
-        _ records: [CaseRecord],
-        _ consistency: ReadConsistency,
-        _ reply: MessageReply<ListResponse>,
-        _ done: @escaping @Sendable ([CaseRecord]) -> Void
-    ) {
-        guard query.includesOthers, let caller = query.scope else { return done(records) }
-        let state = cases.context.system.machine.version.state
-        var names: [PrincipalID: [PrincipalID]] = [:]
-        for record in records where !CaseMachine.maySee(caller, record) {
-            let principal = record.requester.principal
-            // Skip unverified requesters, because a name alone does not identify a customer.
-            guard names[principal] == nil, !principal.isUnverified else {
-                continue
-            }
-            names[principal] = state.requesters(named: principal.rawValue) + [principal]
-        }
-        guard !names.isEmpty else {
-            return done(records.filter { CaseMachine.maySee(caller, $0) })
-        }
-        let served = ReadServed(caller: caller, customers: Array(Set(names.values.joined())))
-        cases.context.queryAll(served, consistency, for: reply.context) { [names] result in
-            switch result {
-            case .failure(let error): reply.fail(RPCStatus(error))
-            case .success(let shards):
-                let served = Set(shards.joined())
-                done(
-                    records.filter { record in
-                        CaseMachine.maySee(caller, record)
-                            || names[record.requester.principal]?.contains { served.contains($0) }
-                                == true
-                    }
-                )
-            }
+            var rest = query
+            rest.after = next
+            rest.limit = remaining
+            pages(rest, found, by: deadline, reply, done)
         }
     }
 
@@ -235,27 +186,11 @@ extension ListRequest {
         return words.isEmpty && requester.isEmpty
             && (isNarrowed || order == .queue || order == .due || order == .work)
     }
-
-    /// True if the request searches for a customer or a case ID and has no other filter.
-    ///
-    /// Only such a search may return other teams' cases. With more filters, a caller could infer
-    /// hidden details from which cases match. A general text search would match too many cases that
-    /// the caller may not see.
-    fileprivate var isOfCustomer: Bool {
-        var rest = self
-        (rest.words, rest.requester, rest.pageToken) = ("", "", "")
-        (rest.pageSize, rest.order) = (0, nil)
-        return rest == ListRequest() && (!requester.isEmpty || CaseWords(words).isName)
-    }
 }
 
 extension Case {
-    /// Creates a row of a list, which is an outline if the caller may not see the case.
+    /// Creates a row of a list. The query's scope has checked that `actor` may see the case.
     init(row record: CaseRecord, for actor: Actor, _ state: SystemState) {
-        guard CaseMachine.maySee(actor, record) else {
-            self.init(outline: record)
-            return
-        }
         self.init(record, forStaff: actor.role != .requester)
         nameStaff(state)
     }

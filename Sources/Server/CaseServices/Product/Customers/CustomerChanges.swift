@@ -92,7 +92,9 @@ extension CustomerService {
         guard try await earlierResult(scope) == nil else { return }
         let known = try await context.customer(of: requester.principal)
         var change = ProfileChange()
-        if known.profile?.details.name.isEmpty ?? true { change.name = requester.name }
+        if known.profile?.details.name.isEmpty ?? true, !requester.name.isEmpty {
+            change.name = requester.name
+        }
         for identity in [requester.address, requester.phone].compactMap(context.identity(typed:))
         where !known.requesters.contains(identity) {
             if try await context.profiles(of: [identity]).isEmpty {
@@ -102,6 +104,31 @@ extension CustomerService {
         guard change != ProfileChange() else { return }
         // A refusal, as by a full profile, is no error: the case has the three values anyway.
         _ = try await propose(command(.change(change), on: known, by: actor), scope)
+    }
+
+    /// Puts a case's address and number in one profile, after staff have given a caller's case an
+    /// address or any case a number. Export and erasure then find the case under both.
+    func joinContacts(
+        of id: CaseID,
+        after update: FieldUpdate,
+        _ scope: IdempotencyScope,
+        by actor: Actor
+    ) async throws {
+        guard let shard = context.shard(of: id),
+            let record = try await context.query(ReadRecord(id), of: shard),
+            let address = context.identity(typed: record.requester.address),
+            let number = context.identity(typed: record.requester.phone),
+            // A stranger may have typed the address, and must not get into its owner's profile.
+            !record.isUnverified
+        else { return }
+        var requester = record.requester
+        // The number that stays on a case after a change of address may be the former customer's.
+        guard requester.principal == number || update.requesterPhone != nil else { return }
+        requester.name = [record].latestName
+        if try await context.profiles(of: [requester.principal]).isEmpty {
+            requester.principal = address
+        }
+        try await writeProfile(of: requester, scope, by: actor)
     }
 
     // MARK: Steps

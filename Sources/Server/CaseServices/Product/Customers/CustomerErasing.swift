@@ -46,6 +46,7 @@ extension CustomerService {
             try await context.unblock(entry)
         }
         for profile in known.hidden { try await forget(known, in: profile, by: actor) }
+        try await forgetInHistories(known, by: actor)
         if let profile = known.profile { try await eraseProfile(profile.id) }
         report.done = true
         return report
@@ -94,12 +95,28 @@ extension CustomerService {
     ) async throws {
         let shared = profile.identities.filter(known.requesters.contains)
         guard shared != profile.identities else { return try await eraseProfile(profile.id) }
+        try await run(.change(ProfileChange(removeIdentities: shared)), on: profile, by: actor)
+    }
+
+    /// Takes the customer's identities out of the histories of the profiles that once had them.
+    private func forgetInHistories(_ known: KnownCustomer, by actor: Actor) async throws {
+        let former = ReadCustomer(identities: known.requesters.map(\.asFormer), cases: nil)
+        for profile in try await context.queryAll(former).flatMap(\.profiles) {
+            try await run(.forget(known.requesters), on: profile, by: actor)
+        }
+    }
+
+    private func run(
+        _ action: ProfileAction,
+        on profile: ProfileRecord,
+        by actor: Actor
+    ) async throws {
         guard let shard = context.shard(of: profile.id) else { throw WireError.noCustomer() }
         let command = ProfileCommand(
             id: profile.id,
             identity: profile.identities[0],
             by: actor.id,
-            action: .change(ProfileChange(removeIdentities: shared))
+            action: action
         )
         _ = try await context.propose(.onProfile(command, Self.newScope(actor)), to: shard)
             .refusalAsError.get()

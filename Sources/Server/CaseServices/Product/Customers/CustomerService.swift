@@ -59,53 +59,29 @@ struct CustomerService: Sendable {
             },
             actor
         )
-        query.includesOthers = actor.role == .agent && !identity.isUnverified
         let known = try await context.customer(of: identity, cases: query)
         query.requesters = known.requesters
-        var page = ListService.merge(known.pages, query.sort, limit: query.limit)
+        let page = ListService.merge(known.pages, query.sort, limit: query.limit)
         let isWhole = page.next == nil && query.after == nil
-        // An agent gets outlines only of a customer whom they serve.
-        if query.includesOthers, !page.records.contains(where: { CaseMachine.maySee(actor, $0) }) {
-            let served = ReadServed(caller: actor, customers: known.requesters)
-            if isWhole {
-                page = CasePage()
-            } else if try await context.queryAll(served).joined().isEmpty {
-                (page, query.includesOthers) = (CasePage(), false)
-            }
-        }
         var response = CustomerResponse()
         let state = context.system.machine.version.state
         response.customer = Customer(known, latestName: page.records.latestName, state)
         response.cases = page.records.map { Case(row: $0, for: actor, state) }
         response.nextPageToken = page.next.map { ListService.token($0, query.sort) } ?? ""
         response.caseCount = isWhole ? UInt64(page.records.count) : try await count(query)
+        // Any agent can give a case or a profile any address, so serving a customer must reveal
+        // nothing more of other teams' cases.
+        if actor.role == .agent, !identity.isNameOnly {
+            query.scope = nil
+            let all = try await count(query)
+            response.otherTeamsCaseCount = all - min(all, response.caseCount)
+        }
         return response
     }
 
     /// Counts the cases that `query` lists on all its pages.
     func count(_ query: CaseQuery) async throws -> UInt64 {
-        var query = query
-        if query.includesOthers { (query.scope, query.includesOthers) = (nil, false) }
-        return try await context.queryAll(CountCases([query])).joined().reduce(0, +)
-    }
-
-    /// Returns another known customer who has the address or number that a visitor typed.
-    func suggestion(
-        for record: Case,
-        of customer: Customer,
-        by actor: Actor
-    ) async throws -> Customer? {
-        guard actor.role.isPerson, record.requester.principal.isVisitor else { return nil }
-        for text in [record.requester.address, record.requester.phone] {
-            guard let identity = context.identity(typed: text),
-                !customer.identities.contains(identity.rawValue)
-            else { continue }
-            let other = try await page(of: identity, .with { $0.pageSize = 1 }, by: actor)
-            if other.customer.id != customer.id, other.customer.version > 0 || other.caseCount > 0 {
-                return other.customer
-            }
-        }
-        return nil
+        try await context.queryAll(CountCases([query])).joined().reduce(0, +)
     }
 }
 
@@ -140,6 +116,12 @@ extension Customer {
             .with {
                 ($0.number, $0.text, $0.atMs) = (note.number, note.text, note.at.rawValue)
                 ($0.by, $0.byName) = (note.by.rawValue, title(note.by))
+            }
+        }
+        history = profile.history.map { line in
+            CustomerEvent.with {
+                ($0.field, $0.from, $0.to) = (line.field, line.from, line.to)
+                ($0.by, $0.byName, $0.atMs) = (line.by.rawValue, title(line.by), line.at.rawValue)
             }
         }
         merges = profile.merges.map { merge in

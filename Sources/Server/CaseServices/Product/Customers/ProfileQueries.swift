@@ -4,7 +4,9 @@ import CaseStore
 extension ReadCustomer: ShardQuery {
     func read(_ shard: ShardReader) throws -> Answer {
         var profiles = try shard.profiles(of: identities)
-        for index in profiles.indices.dropFirst() { profiles[index].notes = [] }
+        for index in profiles.indices.dropFirst() {
+            (profiles[index].notes, profiles[index].history) = ([], [])
+        }
         let page = try cases.map { try ListCases($0).read(shard) }
         return Answer(profiles: profiles, cases: page ?? CasePage())
     }

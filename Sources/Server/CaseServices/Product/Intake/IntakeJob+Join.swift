@@ -129,7 +129,6 @@ extension IntakeJob {
             saying: text,
             on: record,
             names: senderNames,
-            sharesProfile: profileIdentities.contains(record.requester.principal),
             answersOurs: !answered(on: record.id).isEmpty,
             isOurs: context.system.machine.state.isOwn(address: contact.writtenFrom),
             isContinued: continues && begun != nil

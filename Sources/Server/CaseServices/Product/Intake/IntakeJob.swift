@@ -32,9 +32,6 @@ struct IntakeJob: Sendable {
     /// A call or chat can arrive in several parts with the same ID. For a later part, this is the
     /// case that received the earlier part.
     var begun: CaseID?
-    /// The identities in the sender's profile, if the email joins another identity's case. They
-    /// decide the sender's role, and must never reach an `Actor`.
-    var profileIdentities: [PrincipalID] = []
 
     init(
         context: ServiceContext,
@@ -99,11 +96,6 @@ struct IntakeJob: Sendable {
         guard let target = try await target() else {
             guard contact.report == nil else { return try await refuseReport() }
             return try await create()
-        }
-        if contact.channel == .email, contact.isOwnWord,
-            !senderNames.contains(target.requester.principal)
-        {
-            profileIdentities = try await context.customer(of: senderActor.id).requesters
         }
         return try await join(try await withFollowUps(target), saying: contact.text)
     }

@@ -13,8 +13,9 @@ enum SenderRole: Equatable {
     /// A third party who replies to one of our mails or is marked as a participant. Their message
     /// changes the case's status as a customer's would.
     case correspondent
-    /// The customer, writing from a second address that staff have confirmed, on the case or in a
-    /// profile. The message can change the case's status, but that address gets no access to it.
+    /// The customer, writing from a second address that staff have confirmed on the case. The
+    /// message can change the case's status, but that address gets no access to it. A profile does
+    /// not count, because agents who can't see the case can edit it.
     case otherAddress
     /// A third party who only mentions the case. The owner sees the message, but the status does
     /// not change.
@@ -28,7 +29,6 @@ enum SenderRole: Equatable {
     ///   - text: the part of the contact's text that is new to the case.
     ///   - record: the case.
     ///   - names: the sender's principal ID and aliases in the directory.
-    ///   - sharesProfile: true if one profile has both the sender and the case's customer.
     ///   - answersOurs: true if the contact references the unguessable Message-ID of one of our
     ///     mails on this case.
     ///   - isOurs: true if the contact comes from a queue's address.
@@ -38,7 +38,6 @@ enum SenderRole: Equatable {
         saying text: String,
         on record: CaseRecord,
         names: [PrincipalID],
-        sharesProfile: Bool = false,
         answersOurs: Bool,
         isOurs: Bool,
         isContinued: Bool
@@ -70,7 +69,6 @@ enum SenderRole: Equatable {
                 switch record.kind(ofSender: contact.writtenFrom) {
                 case .machine: .nobody
                 case .customer where isTheirs: .otherAddress
-                case .other where isTheirs && sharesProfile: .otherAddress
                 case .participant where isTheirs: .correspondent
                 default: answersOurs ? .correspondent : .stranger
                 }

@@ -47,7 +47,8 @@ struct NotificationEmail {
 
     private func line(_ item: StaffNotification, _ t: Language) -> String {
         // A title must not add lines to the body or the header.
-        let title = item.title.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let text = item.title.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        let title = item.isUnverified ? t("\(text) (Unverified)") : text
         return switch item.reason {
         case .mentioned: t("You were mentioned: \(title)")
         case .assigned: t("Assigned to you: \(title)")

@@ -50,7 +50,8 @@ extension ReadNotifications: ShardQuery {
                 caseID: record.id,
                 title: record.title,
                 reason: $0.reason,
-                at: $0.at
+                at: $0.at,
+                isUnverified: record.isUnverified
             )
         }
     }

@@ -57,6 +57,28 @@ import Testing
         #expect(none.notes.isEmpty && none.merges.isEmpty && none.details.company.isEmpty)
     }
 
+    @Test func theHistoryHasEachChangeAndNoNotesText() throws {
+        let change = ProfileChange(name: "Ann B", company: "", addNote: "secret")
+        let profile = try run(.change(change), merge, .undoMerge(0))
+        #expect(
+            profile.history.map { "\($0.field) \($0.from)>\($0.to)" } == [
+                "profile >", "name Ann>Ann B", "note >1", "merge >mailto:ann@work",
+                "merge >tel:+4681234567", "merge mailto:ann@work>", "merge tel:+4681234567>",
+            ]
+        )
+        #expect(profile.history.allSatisfy { $0.by.rawValue == "eva" && $0.at.rawValue == 9 })
+        #expect(try run(.forget([work]), on: profile).formerIdentities == [phone])
+    }
+
+    @Test func aFloodOfEditsDoesNotHideWhoAddedAnIdentity() throws {
+        var profile = try run(.change(ProfileChange(addIdentities: [work])))
+        for number in 0..<ProfileLimits.historyMax {
+            profile = try run(.change(ProfileChange(company: "\(number)")), on: profile)
+        }
+        #expect(profile.history.count == ProfileLimits.historyMax)
+        #expect(profile.history.first?.to == work.rawValue)
+    }
+
     @Test func aProfileKeepsOneToSixteenIdentities() throws {
         let noneLeft = CaseRefusal.invalid(field: "identities", reason: "one must remain")
         let leave = ProfileAction.change(ProfileChange(removeIdentities: [home]))

@@ -222,7 +222,6 @@ import Testing
         query.needsHelpIn = QueueList([People.queue.id])
         query.isUnread = true
         query.words = CaseWords("lamp")
-        query.includesOthers = true
         #expect(try CaseQuery(decoding: query.encodedBytes) == query)
     }
 

@@ -51,7 +51,7 @@ import Testing
         try await node.call(CustomersMethods.merge, token: sam) {
             ($0.customer, $0.other) = ("rolf", "eve@example.com")
         }
-        #expect(try await statusAfterEmail("as the customer") == .open)
+        #expect(try await statusAfterEmail("from the profile's other address") == .pending)
 
         let record = try await node.get(id, token: sam)
         #expect(record.requester.principal.rawValue == "rolf" && record.copies.isEmpty)
@@ -69,7 +69,7 @@ import Testing
         try await node.stop()
     }
 
-    @Test func anAgentGetsOutlinesOnlyOfACustomerWhomTheyServe() async throws {
+    @Test func otherTeamsCasesAreOnlyCountedWhateverAnAgentEdits() async throws {
         let node = try await RunningNode.start { $0.shardCount = 4 }
         try await node.call(DirectoryMethods.putTeam) { $0.team.name = "sales" }
         try await node.putQueue("orders") { $0.team = "sales" }
@@ -84,6 +84,7 @@ import Testing
         for size: UInt32 in [1, 9] {
             let hidden = try await get(node, "ann@work.example", eva, size: size)
             #expect(hidden.cases.isEmpty && hidden.caseCount == 0 && hidden.nextPageToken.isEmpty)
+            #expect(hidden.otherTeamsCaseCount == 3)
         }
         #expect(await refusal { try await get(node, others[0], eva) }?.code == .notFound)
         #expect(
@@ -94,20 +95,47 @@ import Testing
                 .map(\.addresses) == [["ann@home.example"]]
         )
 
-        try await node.call(CustomersMethods.merge, token: sam) {
-            ($0.customer, $0.other) = (own, others[0])
+        try await node.call(CustomersMethods.change, token: eva) {
+            ($0.customer, $0.addIdentities) = (own, ["ann@work.example"])
         }
         let desk = try await node.call(CasesMethods.desk, token: eva) { $0.caseIDText = own }
         #expect(desk.customer?.addresses == ["ann@home.example", "ann@work.example"])
-        #expect(Set(desk.customersCases.cases.filter(\.isOutline).map(\.idText)) == Set(others))
+        #expect(desk.customersCases.cases.map(\.idText) == [own] && desk.otherTeamsCaseCount == 3)
+        // A case of her own under that address opens nothing either.
+        let made = try await create(node, for: "ann@work.example", eva)
+        let listed = try await node.call(CasesMethods.list, token: eva) {
+            $0.requester = "ann@work.example"
+        }
+        #expect(listed.cases.map(\.idText) == [made])
         let page = try await get(node, own, eva, size: 1)
-        #expect(page.cases.count == 1 && page.caseCount == 4 && !page.nextPageToken.isEmpty)
-        #expect(try await get(node, own, quality).cases.map(\.idText) == [own])
+        #expect(page.caseCount == 2 && page.otherTeamsCaseCount == 3 && !page.nextPageToken.isEmpty)
+        #expect(try await get(node, own, sam).otherTeamsCaseCount == 0)
+        #expect(try await Set(get(node, own, quality).cases.map(\.idText)) == [own, made])
         #expect(
             await refusal {
                 try await node.call(CustomersMethods.erase, token: eva) { $0.customer = own }
             }?.code == .permissionDenied
         )
+        try await node.stop()
+    }
+
+    @Test func anErasureReachesTheHistoryOfAProfileThatOnceHadTheAddress() async throws {
+        let node = try await RunningNode.start { $0.shardCount = 4 }
+        let sam = try await node.add("sam", .supervisor)
+        try await node.call(CustomersMethods.change, token: sam) {
+            ($0.customer, $0.addIdentities) = ("ann@example.com", ["bo@example.com"])
+        }
+        try await node.call(CustomersMethods.change, token: sam) {
+            ($0.customer, $0.removeIdentities) = ("ann@example.com", ["bo@example.com"])
+        }
+        func history() async throws -> [String] {
+            try await get(node, "ann@example.com", sam).customer.history.map { $0.from + $0.to }
+        }
+        #expect(try await history() == ["", "mailto:bo@example.com", "mailto:bo@example.com"])
+        try await node.call(CustomersMethods.erase, token: sam) { $0.customer = "bo@example.com" }
+        #expect(try await history() == ["", "(erased)", "(erased)"])
+        try await node.call(CustomersMethods.erase, token: sam) { $0.customer = "ann@example.com" }
+        #expect(try await history().isEmpty)
         try await node.stop()
     }
 

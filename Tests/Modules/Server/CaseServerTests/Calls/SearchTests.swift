@@ -71,7 +71,6 @@ import Testing
         let node = centre.node
         try await centre.archive("Lamp ended")
         let robot = try await node.add("robot", .aiAgent) { $0.queues = ["billing"] }
-        // Parentheses mark a case of which the user sees only the title and the date.
         let people: [(token: String, words: [String], ofAnn: [String])] = [
             (
                 centre.boss, ["Lamp of Ben", "Lamp live", "Lamp ended"],
@@ -79,11 +78,11 @@ import Testing
             ),
             (
                 try await node.add("eva", .agent, teams: ["support"]),
-                ["Lamp live"], ["Lamp live", "(Lamp ended)"]
+                ["Lamp live"], ["Lamp live"]
             ),
             (
                 try await node.add("mia", .agent, teams: ["billing"]),
-                ["Lamp of Ben", "Lamp ended"], ["(Lamp live)", "Lamp ended"]
+                ["Lamp of Ben", "Lamp ended"], ["Lamp ended"]
             ),
             (try await node.add("sven", .agent, teams: ["default"]), [], []),
             (
@@ -92,9 +91,7 @@ import Testing
             ),
             (robot, ["Lamp of Ben", "Lamp ended"], ["Lamp ended"]),
         ]
-        func titles(_ cases: [Case]) -> [String] {
-            cases.map { $0.isOutline ? "(\($0.title))" : $0.title }
-        }
+        func titles(_ cases: [Case]) -> [String] { cases.map(\.title) }
         for (place, person) in people.enumerated() {
             let found = try await centre.list(person.token) { $0.words = "LAMP" }
             #expect(titles(found) == person.words, "\(place)")
@@ -102,21 +99,6 @@ import Testing
             #expect(titles(theirs) == person.ofAnn, "\(place)")
             let byNumber = try await centre.list(person.token) { $0.words = "070-123 45 67" }
             #expect(titles(byNumber) == person.ofAnn, "\(place)")
-            for outline in found + theirs where outline.isOutline {
-                let shown = Case.with {
-                    $0.isOutline = true
-                    ($0.id, $0.title) = (outline.id, outline.title)
-                    ($0.createdAtMs, $0.closedAtMs) = (outline.createdAtMs, outline.closedAtMs)
-                    $0.requester = outline.requester
-                }
-                #expect(outline == shown, "nothing else is there")
-            }
-            // A search by priority must not match another team's case, because a match would reveal
-            // that case's hidden priority.
-            let guessed = try await centre.list(person.token) {
-                ($0.words, $0.priorities) = ("lamp", [.normal])
-            }
-            #expect(!guessed.contains { $0.isOutline })
         }
         let own = try await centre.list(centre.ann) { $0.order = .liveFirst }
         #expect(titles(own) == ["Lamp live", "Lamp ended"])
@@ -128,7 +110,7 @@ import Testing
         #expect(titles(all).sorted() == ["Lamp ended", "Lamp live", "Lamp of Ben"])
         let id = centre.cases["Lamp ended"] ?? ""
         for (token, expected) in [
-            (centre.boss, ["Lamp ended"]), (people[1].token, ["(Lamp ended)"]),
+            (centre.boss, ["Lamp ended"]), (people[1].token, []),
             (people[3].token, []),
         ] {
             #expect(titles(try await centre.list(token) { $0.words = id.lowercased() }) == expected)
