@@ -15,7 +15,7 @@ from swift_text import block, generated, listed, source, write
 from swift_types import PB, TYPES
 
 KEYS = {
-    "Case": """id version status title requester answers_to? copies channel channel_info created_at updated_at owner? queue? team?
+    "Case": """id version status title requester is_unverified answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread mentions? entry_count
         first_response_at deliveries draft scheduled_reply actions is_sample spam visitor call call_count needs_call_back""",
@@ -38,7 +38,7 @@ KEYS = {
     "TextPart": "text is_unsupported source?",
     "DraftSource": "number id title version",
     "EndpointTest": "setting milliseconds",
-    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only text field? from? to? attachments interaction has_raw call is_redacted articles hand_over?",
+    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only is_unverified text field? from? to? attachments interaction has_raw call is_redacted articles hand_over?",
     "ArticleUse": "article offered suggested lead_thousandths scoring",
     "ArticleReference": "id title? version?",
     "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description is_redacted",

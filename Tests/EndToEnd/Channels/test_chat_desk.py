@@ -66,7 +66,7 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
 
     ann = Visitor(node, "My parcel has not come", name="Ann Lind", address="ann@example.org")
     ann.listen()
-    eva.see("Chat from Ann Lind", "#rings")
+    eva.see("Chat from Ann Lind (Unverified)", "#rings")
     until("the chat rings", lambda: page.evaluate("tones"))
     pictures(eva, "chat-rings")
     page.locator("#rings").get_by_role("button", name="Accept").click()

@@ -8,24 +8,33 @@ NUMBER = "+46701740612"
 def edit_beside_the_case(floor, case, pictures):
     eva, page = floor.eva, floor.eva.page
     # Outside a field, these letters would be shortcuts, and Ctrl Enter would email the rest.
-    page.locator("summary", has_text="Add a customer note").click()
-    page.keyboard.type("Call after ")
+    page.locator("summary", has_text="Change the customer").press("Enter")
+    page.keyboard.press("Control+a")
+    page.keyboard.type("kim.kund")
     floor.node.ctl("case", "note", case, "Meanwhile.", token=floor.tokens["sam"])
     eva.see("Meanwhile.")
-    page.keyboard.type("<ten>.")
+    page.keyboard.type(".example")
     page.keyboard.press("Control+Enter")
-    eva.see("Call after <ten>.", "#customer .remark")
-    expect(page.locator("#log")).not_to_contain_text("<ten>")
-    page.locator("summary", has_text="Add an address or number").press("Enter")
-    page.keyboard.type("kim.kund.example")
-    page.keyboard.press("Control+Enter")
-    form = page.locator(".value[open] form")
-    expect(form.locator("[name=identity]")).to_have_value("kim.kund.example")
-    expect(form.get_by_role("alert")).to_contain_text("Enter the customer's email address")
-    form.locator("[name=identity]").fill("+46 70 174 06 12")
-    form.locator(".primary").click()
+    form = page.locator("#edit-customer")
+    expect(form.get_by_role("alert")).to_contain_text("Enter a valid email address")
+    expect(form.locator("[name=address]")).to_have_value("kim.kund.example")
+    form.locator("[name=address]").fill("kim@kund.example")
+    form.locator("[name=phone]").fill("+46 70 174 06 12")
+    page.keyboard.press("Enter")
     eva.see(NUMBER, "#customer .ways")
     pictures(eva, "profile-column")
+
+
+def choose_another_customer(floor, pictures):
+    floor.node.ctl("customer", "set", "bo@kund.example", "--name", "Bo Alm", token=floor.tokens["sam"])
+    eva, page = floor.eva, floor.eva.page
+    page.locator("summary", has_text="Change the customer").click()
+    page.locator("#edit-customer [name=address]").fill("alm")
+    page.get_by_role("option", name="Bo Alm").click()
+    pictures(eva, "profile-control")
+    page.keyboard.press("Enter")
+    eva.see("Bo Alm", "#customer .who")
+    expect(page.locator("#customer .ways")).not_to_contain_text(NUMBER)
 
 
 def complete_addresses(node, eva, case, pictures):
@@ -50,3 +59,4 @@ def test_a_profile_takes_typed_keys_and_completes_addresses(node, floor, outbox,
     edit_beside_the_case(floor, case, pictures)
     node.ctl("customer", "set", case, "--company", "Storgatan Bakery", "--add", "kim@bakery.example", token=floor.tokens["sam"])
     complete_addresses(node, floor.eva, case, pictures)
+    choose_another_customer(floor, pictures)

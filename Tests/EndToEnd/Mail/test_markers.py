@@ -185,7 +185,8 @@ class Trial:
     def at_the_desk(self, case, only=None):
         """Submits a random form, or one whose id or one of whose fields is named `only`. Returns true if it was accepted."""
         who = self.chance.choice(["eva", "sue"])
-        forms = [form for form in Forms(self.page(who, case)).forms
+        page = self.request(who, f"/customers/{case}").read().decode() if only in ("remark", "company") else self.page(who, case)
+        forms = [form for form in Forms(page).forms
                  if not re.search("/(erase|delete|close)", form["targets"][0]) or self.chance.random() < 0.1]
         forms = [form for form in forms if not only or only in (form["id"], *(field["name"] for field in form["fields"]))]
         if not forms:

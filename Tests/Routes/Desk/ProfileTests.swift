@@ -16,24 +16,70 @@ import Testing
         }
     }
 
-    @Test func aVisitorJoinsAProfileOnlyByAMergeThatCanBeUndone() async throws {
+    @Test func aVisitorUnderAKnownAddressIsMarkedWhereverSheIsDrawn() async throws {
         try await withOffice { office, node in
-            let (eva, _) = try await openKim(office)
-            try await node.ctl("widget add shop --queue support")
-            let (visitor, key) = (Session(node), String(repeating: "0123456789abcdef", count: 2))
-            try await visitor.post(
-                "/chat/shop/begin",
-                ["key": key, "text": "My invoice?", "name": "Kimmy", "address": "kim@kund.example"]
-            )
-            try await eva.visit("/desk/waiting/" + JSON(parsing: visitor.html)["case"].text)
-            eva.see("Is this Kim Ek?", in: "#customer")
-            eva.see(no: "Call after", in: "#customer")
-            try await eva.press("Merge profiles")
-            eva.see("Call after", in: "#customer")
+            let (eva, id) = try await openKim(office)
+            let chat = try await beginChat(node, name: "Kimmy", address: "kim@kund.example")
+            try await eva.visit("/desk/waiting/\(chat)")
+            for place in ["#case-\(chat)", "#moves", "#customer", "#log .line"] {
+                eva.see("Unverified", in: place)
+            }
+            // A name that is corrected here may be a stranger's.
+            try await eva.submit(["name": "Kimberly"], in: "#edit-customer")
+            eva.see(["Kim Ek"], in: "#customer .who b")
+            try await eva.visit("/desk/mine/\(id)")
+            eva.see(1, of: "#customer .others .unverified")
+            eva.see(0, of: "#moves .unverified")
             try await eva.click("Show all 3")
-            eva.see("Kimmy", in: ".beside")
-            try await eva.press("Undo", in: ".beside")
-            eva.see("2 cases", in: ".split header")
+            eva.see(1, of: "main .unverified")
+            try await eva.visit("/find?q=Kimberly")
+            try await eva.wait(for: "Unverified", in: ".hits")
+            for words in [
+                "case show \(chat)", "case history \(chat)", "case list", "customer show \(id)",
+            ] {
+                let shown = try await node.runCtl(words, ["--output", "table"], as: office.eva)
+                    .output
+                check(shown, has: "Unverified")
+            }
+            check(try await office.shown(chat)["is_unverified"], is: true)
+        }
+    }
+
+    @Test func anAddressAddedBesideAChatGetsTheReplies() async throws {
+        try await withOffice { office, node in
+            try await office.openOutbox()
+            let chat = try await beginChat(node, name: "", address: "")
+            try await node.ctl("case take \(chat)", as: office.eva)
+            let eva = try await node.signIn("eva")
+            try await eva.visit("/desk/mine/\(chat)")
+            eva.see(["Add an address…"], in: "#customer .edits summary")
+            try await eva.submit(["address": "pia@kund.example"], in: "#edit-customer")
+            eva.see(["Change the customer"], in: "#customer .edits summary")
+            check(try await office.shown(chat)["answers_to"], is: "pia@kund.example")
+        }
+    }
+
+    @Test func aCallThatGetsAnAddressStandsUnderItAndAnotherCustomerInheritsNoNumber() async throws
+    {
+        try await withOffice { office, node in
+            let call = try await node.ctl(
+                "case create Called --requester-phone \(number) --as-owner",
+                as: office.eva
+            )[0]["id"].text
+            try await node.ctl(
+                "case update \(call) --requester-address pia@kund.example",
+                as: office.eva
+            )
+            let shown = try await node.ctl("customer show pia@kund.example", as: office.sam)[0]
+            check(shown["cases"].texts("id"), is: [call])
+            let eva = try await node.signIn("eva")
+            try await eva.visit("/desk/mine/\(call)")
+            try await eva.submit(["name": "Pia Berg"], in: "#edit-customer")
+            try await eva.submit(["address": "bo@kund.example"], in: "#edit-customer")
+            let bo = try await node.ctl("customer show bo@kund.example", as: office.sam)[0]
+            check(bo["version"], is: 0)
+            try await eva.visit("/customers/pia@kund.example")
+            eva.see("Pia Berg", in: "h1")
         }
     }
 
@@ -57,12 +103,19 @@ import Testing
             eva.see(["Call after eleven."], in: ".remark > p")
             try await eva.press("Remove from the profile", in: ".ways li:has-text('+46701740613')")
             eva.see(["kim@kund.example", number, "kim@bakery.example"], in: ".ways summary")
+            for line in [
+                "Removed +46701740613", "Note edited", "Company: Storgatan Bakery", "Eva Lind",
+            ] {
+                eva.see(line, in: "#profile-history")
+            }
             try await eva.visit("/customers/\(id)/erase", status: 403)
 
             let sam = try await node.signIn("sam")
             try await sam.visit("/customers/\(id)")
             try await sam.press("Export all data")
             check(sam.header("Content-Disposition"), has: "attachment")
+            let history = try JSON(parsing: sam.html)["customer"]["history"]
+            check(history.texts("to").contains("tel:\(number)"))
             let titles = try JSON(parsing: sam.html)["cases"].items.map { $0["case"]["title"].text }
             check(titles.sorted(), is: ["At work", "No light", "Slow in the evening"])
             try await sam.visit("/customers/\(id)")
@@ -86,12 +139,25 @@ import Testing
         )
         let eva = try await office.node.signIn("eva")
         let id = try await office.open("No light", in: eva)
+        try await eva.submit(["phone": "+46 70 174 06 12"], in: "#edit-customer")
+        try await eva.click("Profile and notes")
         try await eva.submit(["company": "Storgatan Bakery"], in: "form:has([name=company])")
         try await eva.submit(
             ["Customer note": "Call after ten."],
             in: ".value:has-text('Add a customer note')"
         )
-        try await eva.submit(["identity": "+46 70 174 06 12"], in: "form:has([name=identity])")
+        try await eva.visit("/desk/mine/\(id)")
         return (eva, id)
+    }
+
+    /// Returns the case of a new chat, whose visitor has typed a name and an address, or left them empty.
+    private func beginChat(_ node: TestNode, name: String, address: String) async throws -> String {
+        try await node.ctl("widget add shop --queue support")
+        let (visitor, key) = (Session(node), String(repeating: "0123456789abcdef", count: 2))
+        try await visitor.post(
+            "/chat/shop/begin",
+            ["key": key, "text": "My invoice?", "name": name, "address": address]
+        )
+        return try JSON(parsing: visitor.html)["case"].text
     }
 }

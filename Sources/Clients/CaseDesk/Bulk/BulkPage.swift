@@ -62,7 +62,7 @@ struct BulkPage {
         }
         return """
             <p>\(t("Each case gets this reply in its own thread, with its Cc recipients. This can't be undone."))</p>\
-            <figure><figcaption class="soft">\(first.map { t("As \(t.customer(of: $0)) gets it") } ?? t("Preview"))</figcaption>\
+            <figure><figcaption class="soft">\(first.map { t("As \(t.markedCustomer(of: $0)) gets it") } ?? t("Preview"))</figcaption>\
             <blockquote translate="no">\(filled)</blockquote></figure>\(warning)
             """
     }

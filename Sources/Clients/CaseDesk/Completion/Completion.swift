@@ -13,6 +13,8 @@ enum Completion: String {
     case address, name, phone
     /// Email addresses, separated by commas.
     case list
+    /// An email address, whose choice also sets the form's fields `name` and `phone`.
+    case customer
 
     static let optionsMax = 8
     /// A longer text is no beginning of a name or an address.
@@ -28,7 +30,8 @@ enum Completion: String {
     func options(_ customers: [Customer], typed: String, _ t: Language) -> HTML {
         let typed = typed.lowercased()
         let choices = customers.flatMap { customer -> [(Customer, address: String)] in
-            guard self == .address || self == .list else {
+            if self == .customer, customer.addresses.isEmpty { return [(customer, "")] }
+            guard self != .name, self != .phone else {
                 let value = self == .name ? customer.name : customer.phones.first ?? ""
                 return value.isEmpty ? [] : [(customer, customer.addresses.first ?? "")]
             }

@@ -62,8 +62,20 @@ function mention(field, text) {
   field.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
+// Puts a known customer in place of a case's. A caller who gets an address keeps the number that they called from.
+function replaceCustomer(field, { address, name, phone }) {
+  const fields = field.form.elements;
+  const keepsPhone = address && !fields["was-address"].value && fields.phone.value;
+  field.value = address;
+  // An unverified visitor can read their case, and must not learn a customer's name and number from it.
+  if (!("unverified" in field.dataset)) [fields.name.value, fields.phone.value] = [name, keepsPhone || phone];
+  field.dispatchEvent(new Event("input", { bubbles: true }));
+  close();
+}
+
 function choose(field, { dataset }) {
   if (dataset.mention) return mention(field, dataset.mention);
+  if (field.dataset.complete === "customer") return replaceCustomer(field, dataset);
   const start = startOf(field), { complete } = field.dataset;
   field.value = complete === "list" ? `${field.value.slice(0, start)}${start ? " " : ""}${dataset.address}, ` : dataset[complete];
   // A new case takes the customer's other details too, unless the user has typed them.

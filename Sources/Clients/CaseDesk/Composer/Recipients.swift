@@ -49,7 +49,7 @@ struct Recipients {
         let offer = otherWriter.map { chip(Self.copy, $0, label: t("Add \($0) as Cc")) }
         return """
             <div class="people as-reply" id="people"><span class="tag" title="\(record.answersTo)">\
-            <span class="cut">\(t("To: \(record.answersTo)"))</span></span>\(copies)\(offer)\(Frame.hidden(Self.shown, "yes"))</div>
+            <span class="cut">\(t("To: \(record.answersTo)"))</span></span>\(record.unverifiedMark(t))\(copies)\(offer)\(Frame.hidden(Self.shown, "yes"))</div>
             """
     }
 

@@ -40,7 +40,7 @@ struct ActionRequest {
                     $0.title = form.given("title")
                     $0.requesterName = form.given("name")
                     $0.requesterAddress = form.given("address")
-                    $0.requesterPhone = form.given("phone")
+                    $0.requesterPhone = form.customersPhone
                     $0.priority = Priority(label: form["priority"])
                     $0.fields = form.given("field").map { [NamedValue($0, form["value"])] } ?? []
                 }

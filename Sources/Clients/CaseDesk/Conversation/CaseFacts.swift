@@ -16,11 +16,11 @@ struct CaseFacts: Component {
     private var content: Desk.Content { forms.content }
 
     var html: HTML {
-        let panel = CustomerPanel(session: session, opened: opened, forms: forms)
+        let panel = CustomerPanel(session: session, opened: opened, view: content.view)
         let facts = facts.map { "<dt>\($0.0)</dt><dd>\($0.1)</dd>" as HTML }
         let copy = t("Copy the case number")
         return """
-            <div id="customer"><section>\(panel.html)<div class="edits">\(panel.forms)\(customer)</div></section>
+            <div id="customer"><section>\(panel.html)<div class="edits">\(CustomerControl(facts: self).html)</div></section>
             <section><h2>\(t("Case"))</h2><dl>\(facts)</dl></section>\(panel.others)
             <small class="row">\(t("Case \(record.id.description)"))<button type="button" class="icon bare with-script" data-copy="\(record.id)" data-copied="\(t("Copied"))"
             data-command aria-label="\(copy)" title="\(copy)">\(Icon.copy.html())</button></small></div>
@@ -72,25 +72,23 @@ struct CaseFacts: Component {
         ActionForms.frame(record, content.view, forms.client, hasVersion: false)
     }
 
-    private func form(_ id: String, _ values: [String: String] = [:]) -> CaseForm {
+    func form(_ id: String, _ values: [String: String] = [:]) -> CaseForm {
         CaseForm("edit-\(id)", t, values: values, rejection: forms.rejection)
     }
 
     private func submit(_ label: String) -> HTML { #"<button class="primary">\#(label)</button>"# }
 
-    private func subject(_ form: CaseForm) -> HTML {
-        form.field("title", t("Subject"), hint: t("The customer sees it."), isRequired: true)
-    }
-
     /// The title above the conversation.
     var title: HTML {
         let form = form("title", ["title": record.title])
+        let hint = t("The customer sees it.")
+        let subject = form.field("title", t("Subject"), hint: hint, isRequired: true)
         return editable(
             #"<span class="cut" id="title">\#(record.title)</span>"#,
             by: "update",
             command: t("Change the subject"),
             form,
-            "\(subject(form))\(submit(t("Save")))"
+            "\(subject)\(submit(t("Save")))"
         )
     }
 
@@ -157,28 +155,5 @@ struct CaseFacts: Component {
             """
         )
         return "\(tags)\(add)"
-    }
-
-    private var customer: HTML? {
-        guard record.actions.contains("update") else { return nil }
-        let requester = record.requester
-        let form = form(
-            "customer",
-            [
-                "name": requester.name, "address": requester.address, "phone": requester.phone,
-                "title": record.title,
-            ]
-        )
-        let hint = t("A customer with a new address sees only what is written from now on.")
-        return editable(
-            "\(t("Change the customer"))",
-            by: "update",
-            command: t("Change the customer"),
-            form,
-            """
-            \(form.field("name", t("Name")))\(form.field("address", t("Email address"), .line("email"), hint: hint))\
-            \(form.field("phone", t("Phone number"), .line("tel")))\(subject(form))\(submit(t("Save")))
-            """
-        )
     }
 }

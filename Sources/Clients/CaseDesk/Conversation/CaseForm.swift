@@ -84,7 +84,7 @@ extension DeskPage.RejectedForm {
 
     /// True if a `CaseForm` shows the error beside one of its fields.
     func isBesideField(of record: Case, _ t: Language) -> Bool {
-        (record.actions.contains(action) || action == ProfileForms.action) && hasFieldError(t)
+        record.actions.contains(action) && hasFieldError(t)
     }
 
     /// True if the error concerns one of the form's fields.

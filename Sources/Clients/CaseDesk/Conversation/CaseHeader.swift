@@ -33,7 +33,7 @@ struct CaseHeader: Component {
             <header><a class="button icon bare back" href="/desk/\(content.view.address)" aria-label="\(t("Back to the list"))">\
             \(Icon.back.html())</a><h1>\(title)</h1>
             <div id="moves" data-case="\(record.id)" data-version="\(record.version)">
-            <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(Frame.status(record.status, t)) \(owner)</div>
+            <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(record.unverifiedMark(t))\(Frame.status(record.status, t)) \(owner)</div>
             <div class="deadline">\(deadline)</div>\(bar)</div>\(viewers)
             <a class="button icon bare about-case" href="#about" aria-label="\(details)" title="\(details)">\
             \(Icon.person.html())</a>\(hint)</header>

@@ -30,6 +30,7 @@ struct ChatLines {
     mutating func add(_ entry: CaseEntry) -> [HTML] {
         let continues = previous.map {
             $0.isByStaff == entry.isByStaff && (!$0.isByStaff || $0.actor == entry.actor)
+                && $0.isUnverified == entry.isUnverified
                 && entry.atMs - $0.atMs <= Self.pauseMillisecondsMax
         }
         // A visitor who has written since has evidently seen the replies.
@@ -42,7 +43,7 @@ struct ChatLines {
         let header: HTML =
             continues == true
             ? .nothing
-            : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)\(log.origin)</header>"
+            : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)\(log.origin)\(entry.unverifiedMark(t))</header>"
         let body = MessageBody(t: t, caseID: log.record.id, entry: entry)
         let line: HTML = """
             <li class="entry line\(isOurs ? " us" : "")" data-number="\(entry.number)" data-by="\(isOurs ? entry.actor : "")" \

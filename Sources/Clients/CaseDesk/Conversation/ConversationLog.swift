@@ -165,7 +165,7 @@ struct ConversationLog {
         case .created, .comment, .interaction, .note, .review:
             guard !entry.chat.isEmpty else { return text(of: entry, mark, reports) }
             let lines = entry.chat.enumerated().map { index, line in
-                said(line, index == 0 ? mark : nil, isFormer: isFromBeforeChange(entry))
+                said(line, index == 0 ? mark : nil, of: entry)
             }
             return "\(lines)"
         case .delivery where !entry.text.isEmpty:
@@ -192,13 +192,14 @@ struct ConversationLog {
     }
 
     /// Renders one chat message.
-    private func said(_ line: ChatLine, _ mark: HTML?, isFormer: Bool) -> HTML {
-        let isOurs = line.role != .requester
+    private func said(_ line: ChatLine, _ mark: HTML?, of entry: CaseEntry) -> HTML {
+        let (isOurs, isFormer) = (line.role != .requester, isFromBeforeChange(entry))
+        let doubt: HTML? = isOurs ? nil : entry.unverifiedMark(t)
         let role: HTML? = line.role == .aiAgent ? "<span>\(t("AI agent"))</span>" : nil
         let author = isOurs || isFormer ? line.name : customer
         return """
             <li class="entry\(isOurs ? " us" : "")"\(mark)>\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(line.atMs))
-            \(Icon.chat.html(t("Chat")))\(role)\(origin)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
+            \(Icon.chat.html(t("Chat")))\(role)\(origin)\(doubt)</header><p class="text">\(MessageBody.blocks(of: line.text))</p></li>
             """
     }
 
@@ -218,9 +219,12 @@ struct ConversationLog {
 
     private func isFromBeforeChange(_ entry: CaseEntry) -> Bool { entry.number < customerChangedAt }
 
-    /// Warns of a mail that failed the sender check, or claims one of our addresses without proof.
+    /// Warns of a mail that failed the sender check, or claims one of our addresses without proof,
+    /// and of an unverified customer's message.
     private func warning(_ entry: CaseEntry) -> HTML {
-        guard ["forged", "own-address"].contains(entry.fact("sender")) else { return .nothing }
+        guard ["forged", "own-address"].contains(entry.fact("sender")) else {
+            return entry.unverifiedMark(t) ?? .nothing
+        }
         return #"<span class="late">\#(Icon.warning.html()) \#(t("Unverified sender"))</span>"#
     }
 
@@ -238,7 +242,8 @@ struct ConversationLog {
         case .requester, .intake:
             // An entry keeps its author when the case gets another customer.
             let isCustomers =
-                entry.role == .requester || entry.kind == .created && side(of: entry) == .theirs
+                entry.role == .requester
+                || entry.kind == .created && entry.from.isEmpty && side(of: entry) == .theirs
             if isCustomers, !isFromBeforeChange(entry) { return customer }
             let signedIn =
                 entry.role == .requester ? entry.actor.replacing("mailto:", with: "") : nil

@@ -45,6 +45,7 @@ extension DeskRoutes {
             {
                 return .redirect(to: merge)
             }
+            if form.given("was-name") != nil { try await desk.renameProfile(after: form, on: id) }
             // These steps can take the case out of the user's sight.
             let mayHide = [
                 "transfer-to-queue", "transfer-to-agent", "escalate", "decline", "delete",

@@ -163,7 +163,7 @@ struct MergedConversation: Component {
         guard target.actions.contains("mark-sender"), source.isLeftOut(of: target) else {
             return nil
         }
-        let words = t("Your replies here don't reach \(t.customer(of: source)).")
+        let words = t("Your replies here don't reach \(t.markedCustomer(of: source)).")
         let address = source.replyAddress
         guard !address.isEmpty else { return #"<span class="soon">\#(words)</span>"# }
         return """
@@ -198,14 +198,12 @@ struct OtherCaseHint: Component {
         guard record.actions.contains("merge"), let other = live.first else {
             return #"<p id="twin" hidden></p>"#
         }
-        let title: HTML = other.isOutline ? "\(other.title)" : Frame.link(to: other.id, other.title)
+        let title = Frame.link(to: other.id, other.title)
         let words = t.markup("This customer has another live case: \(title)")
         let path = MergePage.path(record.id, with: live.count == 1 ? other.id : nil, view)
-        let offer: HTML? =
-            live.allSatisfy(\.isOutline)
-            ? nil : #"<a class="link" href="\#(path)">\#(t("Compare and merge"))</a>"#
+        let offer: HTML = #"<a class="link" href="\#(path)">\#(t("Compare and merge"))</a>"#
         return
-            #"<p id="twin" class="row soft">\#(Icon.merge.html())<span class="cut">\#(words)</span>\#(offer)</p>"#
+            #"<p id="twin" class="row soft">\#(Icon.merge.html())<span class="cut">\#(words)</span>\#(other.unverifiedMark(t))\#(offer)</p>"#
     }
 }
 

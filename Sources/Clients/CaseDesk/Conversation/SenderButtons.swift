@@ -44,13 +44,14 @@ struct SenderButtons {
             choices =
                 "<small>\(role)</small>\(added)\(mark(.other, t("Undo")))\(sender.kind == .participant ? split : [])"
         } else {
-            let mayAdd = profile?.mayHaveProfile == true
+            // A stranger may have typed an unverified customer's address.
+            let mayAdd = profile?.mayHaveProfile == true && !isInProfile && !record.isUnverified
             let own =
                 mayAdd
                 ? t("Add \(address) to the profile of \(customer)") : t("Treat as \(customer)")
             // The buttons show the sender's address, because display names can be forged.
             let items =
-                (isInProfile ? [] : mark(.customer, own))
+                mark(.customer, own)
                 + mark(.participant, t("Add \(address) as Cc")) + split
                 + mark(.machine, t("Mark as automated sender"))
             let label =

@@ -21,7 +21,6 @@ struct CaseRow {
     /// Renders the row for the list `view`, highlighted if `isOpen`. Live updates use the defaults,
     /// because the browser's script sets all three when it inserts the row.
     func html(in view: DeskView = .mine, rank: String = "", isOpen: Bool = false) -> HTML {
-        guard !record.isOutline else { return outline(rank) }
         let last = record.lastMessage ?? LastMessage()
         // The format of `from` depends on the author. A third party has a plain mail address. A
         // staff member in a chat has their chat name. A customer has their directory name or a URI
@@ -80,14 +79,6 @@ struct CaseRow {
         return HTML(stringLiteral: String(decoding: words, as: UTF8.self))
     }
 
-    /// The row for a customer's case that belongs to another team. The user cannot open it.
-    private func outline(_ rank: String) -> HTML {
-        """
-        <li \(attributes(rank))><a title="\(t("Another team has it"))">\(Icon.people.html(t("Another team has it")))\
-        <b class="cut">\(record.title)</b>\(due)<div><p class="cut">\(t.customer(of: record))</p></div></a></li>
-        """
-    }
-
     /// The facts that the list's script needs. Only a page knows the sort key; the event that
     /// brings a live row has it beside the row.
     private func attributes(_ rank: String) -> HTML {
@@ -123,7 +114,7 @@ struct CaseRow {
         let calls: HTML? =
             count > 1 ? "<span>\(t("\(count) call", "\(count) calls", count: count))</span>" : nil
         return
-            #"<span class="marks">\#(calls)\#(ScheduledCard.mark(of: record, t))\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
+            #"<span class="marks">\#(record.unverifiedMark(t))\#(calls)\#(ScheduledCard.mark(of: record, t))\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
     }
 
     /// The time at the right of the row: the due time if there is one, otherwise the time of the
@@ -150,8 +141,7 @@ struct CaseRow {
 }
 
 extension Case {
-    /// The time shown in lists: when the case ended, or otherwise its last update. For another
-    /// team's case, this is the creation time.
+    /// The time shown in lists: when the case ended, or otherwise its last update.
     var shownAt: Int64 { closedAtMs > 0 ? closedAtMs : max(updatedAtMs, createdAtMs) }
 
     /// The start of the last message. The chat's button for a person says nothing about the matter,

@@ -26,8 +26,8 @@ struct Desk: Sendable {
         var customer: Customer?
         /// The number of the customer's cases, with this one.
         var customersCaseCount: UInt64 = 0
-        /// The known customer whose address or number the case's visitor has typed.
-        var suggestedCustomer: Customer?
+        /// The number of the customer's further cases, which the user may not see.
+        var otherTeamsCaseCount: UInt64 = 0
         /// The colleagues who are also viewing the case.
         var readers: [String]
         var replies: [SavedReply]
@@ -158,7 +158,7 @@ struct Desk: Sendable {
             others: Array(others.prefix(Int(Self.othersShown))),
             customer: page.customer,
             customersCaseCount: page.customersCaseCount,
-            suggestedCustomer: page.suggestedCustomer,
+            otherTeamsCaseCount: page.otherTeamsCaseCount,
             readers: page.viewers,
             replies: page.replies.replies,
             fields: page.fields.byPosition,

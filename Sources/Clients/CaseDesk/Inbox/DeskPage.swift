@@ -40,7 +40,7 @@ struct DeskPage {
                 ).html
             } ?? empty
         let result =
-            profileResult?.html ?? MacroRefusals(t, done: done, content: content)?.html
+            MacroRefusals(t, done: done, content: content)?.html
             ?? StepResult(t: t, content: content, client: client, done: done).html
         let desk: HTML =
             #"<div class="desk">\#(result)\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#
@@ -56,18 +56,6 @@ struct DeskPage {
                 : Navigation(session: withSidebar, destination: .view(content.view))
                     .body(list.title, desk, isReading: content.opened != nil)
         )
-    }
-
-    /// The strip after a step on the profile of the open case's customer.
-    private var profileResult: Strip? {
-        guard let opened = content.opened, let customer = opened.customer else { return nil }
-        return ProfileForms(
-            session: session,
-            customer: customer,
-            client: client,
-            rejection: nil,
-            beside: (opened.record.id, content.view)
-        ).result(of: done)
     }
 
     private var empty: HTML {

@@ -54,8 +54,7 @@ function leave(old, section) {
 function dress(row, section) {
   row.remove();
   const link = row.querySelector("a");
-  // Another team's case can't be opened.
-  if (link.hasAttribute("href")) link.setAttribute("href", `/desk/${section.dataset.view}/${row.id.slice(5)}`);
+  link.setAttribute("href", `/desk/${section.dataset.view}/${row.id.slice(5)}`);
   // The address names a case from the moment that it begins to load.
   if (row.id === `case-${location.pathname.split("/")[3]}` || isOpened(row)) link.setAttribute("aria-current", "true");
   else link.removeAttribute("aria-current");

@@ -164,7 +164,7 @@ struct LiveUpdates: Sendable {
                 : (why, isLine ? "line" : "")
             let line = isLine ? record.lastMessage?.text : nil
             let markup: HTML = """
-                <li data-case="\(caseID)" data-chat="\(chat)"><b>\(why)</b><span>\(line ?? record.title)</span></li>
+                <li data-case="\(caseID)" data-chat="\(chat)"><b>\(session.t.marking(why, of: record))</b><span>\(line ?? record.title)</span></li>
                 """
             text.writeImmutableBuffer(ServerEvent("came", markup).bytes)
         }

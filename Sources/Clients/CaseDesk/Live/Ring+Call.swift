@@ -45,10 +45,7 @@ extension Ring {
     }
 }
 
-/// Looks a caller up once for all the desks on which the call rings.
-///
-/// The result is the same for everybody who sees the call: the list of a customer's cases has
-/// outlines of those in other teams.
+/// Looks a caller up once for all the desks of one role and the same teams, which see the same cases.
 final class CallerCases: Sendable {
     struct Caller: Sendable {
         /// The customer's ID. Nil unless they have a profile or other cases.
@@ -78,7 +75,8 @@ final class CallerCases: Sendable {
             !call.isOutbound
         else { return Caller() }
         // Staff may correct the customer during the call.
-        let key = "\(record.id) \(call.id) \(record.requester.principal) \(record.requester.name)"
+        let customer = "\(record.requester.principal) \(record.requester.name)"
+        let key = "\(record.id) \(call.id) \(session.me.role.label) \(session.me.teams) \(customer)"
         let reading = callers.withLock { callers in
             if let known = callers[key] { return known }
             if callers.count >= Self.callsMax { callers.removeAll() }

@@ -99,7 +99,7 @@ struct Ring: Equatable, Sendable {
             : #"<button class="icon bare" data-hides="\#(record.id) \#(news ?? "") hidden" aria-label="\#(t("Hide"))" title="\#(t("Hide"))">\#(Icon.close.html())</button>"#
         return """
             <div class="strip ring" id="ring-\(record.id)" data-case="\(record.id)"\(sounds ? " data-sounds" : "")\(line)\(opens)>\
-            \(Icon.of(record.call == nil ? record.channel : .call).html())<span><b>\(title)</b><span class="cut">\(detail)</span></span>\
+            \(Icon.of(record.call == nil ? record.channel : .call).html())<span><b>\(t.marking(title, of: record))</b><span class="cut">\(detail)</span></span>\
             <div>\(controls)\(hide)</div></div>
             """
     }

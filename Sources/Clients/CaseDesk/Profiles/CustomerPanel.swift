@@ -11,21 +11,6 @@ struct CustomerPanel {
     let session: Session
     let opened: Desk.Opened
     let view: DeskView
-    /// Nil for an AI agent, which reads no profiles.
-    let profile: ProfileForms?
-
-    init(session: Session, opened: Desk.Opened, forms: ActionForms) {
-        (self.session, self.opened, view) = (session, opened, forms.content.view)
-        profile = opened.customer.map {
-            ProfileForms(
-                session: session,
-                customer: $0,
-                client: forms.client,
-                rejection: forms.rejection,
-                beside: (opened.record.id, forms.content.view)
-            )
-        }
-    }
 
     private var t: Language { session.t }
     private var record: Case { opened.record }
@@ -52,13 +37,8 @@ struct CustomerPanel {
             remarks.isEmpty ? nil : "<small>\(remarks.joined(separator: " · "))</small>"
         return """
             <div class="who">\(Frame.face(name, isOurs: false, isLarge: true))<div>\(title)\(below)</div></div>
-            <ul class="ways">\(addresses)\(phones)\(crm)</ul>\(trust)\(profile?.suggestion(opened.suggestedCustomer))\(notes)
+            <ul class="ways">\(addresses)\(phones)\(crm)</ul>\(trust)\(notes)
             """
-    }
-
-    /// The forms that change the profile.
-    var forms: HTML {
-        "\(profile?.addNote)\(profile?.addIdentity)\(profile?.details("\(t("Edit profile"))"))"
     }
 
     /// The case's own address or number comes first, because replies go there.
@@ -90,25 +70,19 @@ struct CustomerPanel {
         customer.crmLink(look: "link", t).map { "<li>\(Icon.link.html())\($0)</li>" }
     }
 
-    /// Says how far a visitor's name and address can be trusted.
+    /// Says how far the customer's name and address can be trusted.
     private var trust: HTML? {
-        guard let visitor = record.visitor else { return nil }
-        guard visitor.signedAs.isEmpty else {
+        if let signedAs = record.visitor?.signedAs, !signedAs.isEmpty {
             return
-                #"<small class="fine">\#(Icon.check.html()) \#(t("Signed in on your site as \(visitor.signedAs)"))</small>"#
+                #"<small class="fine">\#(Icon.check.html()) \#(t("Signed in on your site as \(signedAs)"))</small>"#
         }
-        let requester = record.requester
-        guard requester.principal.rawValue.hasPrefix("visitor:"),
-            !requester.name.isEmpty || !requester.address.isEmpty
-        else { return nil }
-        return
-            #"<small class="soon">\#(Icon.warning.html()) \#(t("Unverified: the visitor typed these details."))</small>"#
+        guard record.isUnverified else { return nil }
+        let advice = t("This may be somebody else. Tell them nothing from other cases.")
+        return #"<small class="soon">\#(Frame.unverified(t)) \#(advice)</small>"#
     }
 
     private var notes: HTML {
-        let shown = customer.notes.suffix(Self.notesShown).reversed().compactMap {
-            profile?.note($0)
-        }
+        let shown = customer.notes.suffix(Self.notesShown).reversed().map { $0.html() }
         let count = customer.notes.count - shown.count
         let more: HTML? =
             count == 0
@@ -119,13 +93,15 @@ struct CustomerPanel {
 
     /// The customer's other cases, over all their identities.
     var others: HTML? {
-        guard !opened.others.isEmpty else { return nil }
+        let elsewhere = t.casesOfOtherTeams(opened.otherTeamsCaseCount)
+        guard !opened.others.isEmpty || elsewhere != nil else { return nil }
         let rows = opened.others.map { other -> HTML in
             let state: HTML =
-                other.isOutline || other.closedAtMs > 0
+                other.closedAtMs > 0
                 ? Frame.time(other.shownAt, .short) : "<small>\(t.word(for: other.status))</small>"
             return """
-                <li><a\(other.link(in: view, t))>\(other.channelIcon(t))<b class="cut">\(other.title)</b>\(state)</a></li>
+                <li><a href="\(view.path)/\(other.id)">\(other.channelIcon(t))<b class="cut">\(other.title)</b>\(state)\
+                \(other.unverifiedMark(t))</a></li>
                 """
         }
         let all =
@@ -136,7 +112,7 @@ struct CustomerPanel {
         let count = opened.customersCaseCount
         return """
             <section class="others"><header class="row"><h2>\(t("Other cases"))</h2><a class="link push" href="\(all)" \
-            data-command="\(command)" title="\(command)">\(count == 0 ? t("Show all") : t("Show all \(count)"))</a></header><ul>\(rows)</ul></section>
+            data-command="\(command)" title="\(command)">\(count == 0 ? t("Show all") : t("Show all \(count)"))</a></header><ul>\(rows)</ul>\(elsewhere)</section>
             """
     }
 }
@@ -150,15 +126,5 @@ extension Customer {
 }
 
 extension Case {
-    /// The attributes of a link to the case. The user can't open an outline.
-    func link(in view: DeskView, _ t: Language) -> HTML {
-        isOutline
-            ? #" title="\#(t("Another team has this case"))""# : #" href="\#(view.path)/\#(id)""#
-    }
-
-    func channelIcon(_ t: Language) -> HTML {
-        isOutline
-            ? Icon.people.html(t("Another team has this case"))
-            : Icon.of(channel).html(t.word(for: channel))
-    }
+    func channelIcon(_ t: Language) -> HTML { Icon.of(channel).html(t.word(for: channel)) }
 }

@@ -3,8 +3,7 @@ import Foundation
 import Translations
 import WebPages
 
-/// A customer's details with the forms that change them in place, for the column beside a
-/// conversation and for the customer's own page.
+/// A customer's details with the forms that change them in place, for the customer's page.
 struct ProfileForms {
     /// The `RejectedForm.action` of these forms.
     static let action = "profile"
@@ -17,8 +16,6 @@ struct ProfileForms {
     let customer: Customer
     let client: CaseClient
     let rejection: DeskPage.RejectedForm?
-    /// The open case, to which a form returns. Nil on the customer's page.
-    var beside: (caseID: CaseID, view: DeskView)?
 
     private var t: Language { session.t }
     var mayEdit: Bool { session.ownsCases && customer.mayHaveProfile }
@@ -34,11 +31,8 @@ struct ProfileForms {
         let form = form("details", shown)
         let codes = Set(Self.languages + [customer.language]).subtracting([""])
         let languages = codes.map { ($0, t.name(ofLanguage: $0)) }.sorted { $0.1 < $1.1 }
-        // The column is sent with every case, so it leaves the long list to the customer's page.
-        let language =
-            beside == nil
-            ? form.field("language", t("Language"), .select([("", t("Not known"))] + languages))
-            : nil
+        let choices = Field.Kind.select([("", t("Not known"))] + languages)
+        let language = form.field("language", t("Language"), choices)
         let before = shown.sorted { $0.key < $1.key }.map { Frame.hidden("was-\($0)", $1) }
         return editable(
             summary,
@@ -85,20 +79,14 @@ struct ProfileForms {
         return editable(adding(label), command: label, form, "\(text(form))\(submit(t("Add")))")
     }
 
-    /// A note with its author. On the customer's page it can be edited and deleted.
+    /// A note that can be edited and deleted.
     func note(_ note: CustomerNote) -> HTML {
-        let author: HTML =
-            "<small>\(note.byName.isEmpty ? note.by : note.byName) · \(Frame.time(note.atMs, .short))</small>"
-        var edit: HTML?
-        if beside == nil {
-            let form = form("remark-\(note.number)", ["remark": note.text])
-            let fields: HTML = """
-                \(Frame.hidden("remove-remark", "\(note.number)"))\(text(form))<div class="row">\(submit(t("Save")))\
-                <button name="delete" value="on">\(t("Delete"))</button></div>
-                """
-            edit = editable("\(t("Edit"))", form, fields)
-        }
-        return #"<div class="remark"><p>\#(note.text)</p>\#(author)\#(edit)</div>"#
+        let form = form("remark-\(note.number)", ["remark": note.text])
+        let fields: HTML = """
+            \(Frame.hidden("remove-remark", "\(note.number)"))\(text(form))<div class="row">\(submit(t("Save")))\
+            <button name="delete" value="on">\(t("Delete"))</button></div>
+            """
+        return note.html(editable("\(t("Edit"))", form, fields))
     }
 
     private func text(_ form: CaseForm) -> HTML {
@@ -112,18 +100,6 @@ struct ProfileForms {
     }
 
     // MARK: Merging
-
-    /// Suggests the known customer whose address or number a visitor has typed.
-    func suggestion(_ other: Customer?) -> HTML? {
-        guard let other, mayEdit else { return nil }
-        let name: HTML =
-            #"<a class="link" href="\#(ProfilePage.path(other.id))">\#(t.name(of: other))</a>"#
-        return """
-            <div class="offer"><p><b>\(t.markup("Is this \(name)?"))</b>
-            <small>\(t("The visitor typed this customer's address or number. Anybody can do that, so check first."))</small></p>\
-            \(mergeButton(other))</div>
-            """
-    }
 
     func mergeButton(_ other: Customer) -> HTML {
         """
@@ -154,13 +130,7 @@ struct ProfileForms {
 
     private var path: String { ProfilePage.path(customer.id) }
 
-    private var frame: HTML {
-        let back = beside.map {
-            "\(Frame.hidden("case", "\($0.caseID)"))\(Frame.hidden("view", $0.view.address))"
-                as HTML
-        }
-        return "\(Frame.hidden("key", client.makeKey()))\(back)"
-    }
+    private var frame: HTML { Frame.hidden("key", client.makeKey()) }
 
     private func form(_ id: String, _ values: [String: String] = [:]) -> CaseForm {
         CaseForm("profile-\(id)", t, values: values, rejection: rejection)
@@ -194,6 +164,15 @@ struct ProfileForms {
 enum ProfileStep: String {
     case merged = "merge-profiles"
     case unmerged = "undo-merge-profiles"
+}
+
+extension CustomerNote {
+    /// The note with its author, and then `edit`.
+    func html(_ edit: HTML? = nil) -> HTML {
+        let author: HTML =
+            "<small>\(byName.isEmpty ? by : byName) · \(Frame.time(atMs, .short))</small>"
+        return #"<div class="remark"><p>\#(text)</p>\#(author)\#(edit)</div>"#
+    }
 }
 
 extension Customer {

@@ -44,13 +44,16 @@ struct ProfilePage {
         let title: HTML = #"<span class="cut">\#(name)</span>"#
         let company: HTML? =
             customer.company.isEmpty ? nil : #"<p class="soft">\#(customer.company)</p>"#
+        // Without a profile or a verified case, the name is one that anybody may have typed.
+        let isTyped = customer.version == 0 && found.cases.allSatisfy(\.isUnverified)
+        let doubt: HTML? = isTyped ? found.cases.first?.unverifiedMark(t) : nil
         return Self.frame(
             session,
             title: name,
             """
-            <header>\(Frame.face(name, isOurs: false, isLarge: true))<div><h1>\(title)</h1>\(company)</div>\(buttons)</header>\
+            <header>\(Frame.face(name, isOurs: false, isLarge: true))<div><h1>\(title)</h1>\(company)\(doubt)</div>\(buttons)</header>\
             \(notice)\(forms.result(of: done)?.html)<div class="split"><section>\(cases)</section>\
-            <div class="beside">\(details)\(identities)\(notes)\(merges)\(others)</div></div>
+            <div class="beside">\(details)\(identities)\(notes)\(merges)\(others)\(history)</div></div>
             """
         )
     }
@@ -106,17 +109,17 @@ struct ProfilePage {
             : #"<p><a class="button" href="\#(path)?from=\#(DeskView.encoded(found.nextPageToken))">\#(t("Next page"))</a></p>"#
         return """
             <header class="row"><h2>\(t("Cases over all channels"))</h2>\
-            <small class="push">\(t("\(count) case", "\(count) cases", count: count))</small></header>\(table)\(next)
+            <small class="push">\(t("\(count) case", "\(count) cases", count: count))</small></header>\(table)\(next)\(t.casesOfOtherTeams(found.otherTeamsCaseCount))
             """
     }
 
     private func row(_ record: Case) -> [HTML] {
-        let isLive = !record.isOutline && record.status.isLive
+        let isLive = record.status.isLive
         let title: HTML = isLive ? "<b>\(record.title)</b>" : "\(record.title)"
-        let status = record.isOutline ? t("Another team") : t.word(for: record.status)
+        let status = t.word(for: record.status)
         let rating = record.survey.map { " · \($0.rating) / 5" } ?? ""
         return [
-            #"<a class="row"\#(record.link(in: .mine, t))>\#(record.channelIcon(t))<span class="cut">\#(title)</span></a>"#,
+            #"<a class="row" href="\#(DeskView.mine.path)/\#(record.id)">\#(record.channelIcon(t))<span class="cut">\#(title)</span>\#(record.unverifiedMark(t))</a>"#,
             #"<span class="\#(isLive ? "" : "soft")">\#(status)\#(rating)</span>"#,
             "\(staff.first { $0.name == record.owner }?.title ?? record.owner)",
             "<small>\(Frame.time(record.shownAt, .short))</small>",
@@ -166,6 +169,17 @@ struct ProfilePage {
                 """
         }
         return section(t("Merged profiles"), "\(items)")
+    }
+
+    /// The profile's changes, latest first.
+    private var history: HTML? {
+        guard !customer.history.isEmpty else { return nil }
+        let items = customer.history.reversed().map { line -> HTML in
+            let author = line.byName.isEmpty ? line.by : line.byName
+            return
+                "<li>\(t.words(for: line))<br><small>\(author) · \(Frame.time(line.atMs))</small></li>"
+        }
+        return section(t("Profile history"), #"<ol id="profile-history">\#(items)</ol>"#)
     }
 
     private var others: HTML? {

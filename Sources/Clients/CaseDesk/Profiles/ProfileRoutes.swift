@@ -55,8 +55,8 @@ extension DeskRoutes {
         }
     }
 
-    /// Adds a form that changes a profile, and then shows the page that it stood on: a case, or
-    /// the customer's page. `perform` returns the customer's ID after the change.
+    /// Adds a form that changes a profile, and then shows the customer's page. `perform`
+    /// returns the customer's ID after the change.
     private func step(
         _ router: DeskRouter,
         _ name: String,
@@ -64,15 +64,14 @@ extension DeskRoutes {
         perform: @escaping @Sendable (String, FormValues, CaseCallOptions) async throws -> String
     ) {
         form(router, RouterPath("customers/:customer/\(name)")) { session, _, context, form in
-            let (customer, view) = (try context.customer(), DeskView(form["view"]) ?? .mine)
-            let caseID = try form.given("case").map { try CaseID(checking: $0) }
+            let customer = try context.customer()
             do {
                 let options = CaseCallOptions(
                     idempotencyKey: form.given("key"),
                     token: session.token
                 )
                 let id = try await perform(customer, form, options)
-                let path = caseID.map { "\(view.path)/\($0)" } ?? ProfilePage.path(id)
+                let path = ProfilePage.path(id)
                 return .redirect(to: path + (done.map { "?done=\($0.rawValue)" } ?? ""))
             } catch let error as CaseClientError where Self.isForms(error) {
                 if error.kind == .otherCustomer, let identity = form.given("identity") {
@@ -83,14 +82,7 @@ extension DeskRoutes {
                     action: ProfileForms.action,
                     form: form
                 )
-                guard let caseID else {
-                    let page = try await profilePage(withSidebar(session), customer, rejection)
-                    return html(page.html, status: Self.status(of: error))
-                }
-                let content = try await Desk(client: client, session: session)
-                    .load(view, "\(caseID)")
-                var page = DeskPage(session: session, content: content, client: client)
-                page.rejection = rejection
+                let page = try await profilePage(withSidebar(session), customer, rejection)
                 return html(page.html, status: Self.status(of: error))
             }
         }

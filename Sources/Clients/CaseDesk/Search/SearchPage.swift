@@ -121,7 +121,9 @@ struct SearchPage {
             let author: HTML? = passage.author.isEmpty ? nil : "\(passage.author): "
             return "<p>\(note)\(author)\(Self.marked(passage.text))</p>"
         }
-        let customer: HTML? = passages.isEmpty ? "<p>\(t.customer(of: record))</p>" : nil
+        let customer: HTML? =
+            passages.isEmpty || record.isUnverified
+            ? "<p>\(t.customer(of: record)) \(record.unverifiedMark(t))</p>" : nil
         let status =
             record.isMerged ? t("Merged", context: "status") : t.word(for: record.status)
         return """
