@@ -269,6 +269,7 @@ package struct CaseHistoryModel: SequentialModel {
         record.backSince = nil
         record.waitsSince = record.deletion == nil ? nil : record.waitsSince.map { _ in Self.now }
         record.workedOnSince = nil
+        record.standInDueAt = nil
         record.workTime = .seconds(0)
         return record
     }

@@ -97,7 +97,7 @@ public enum ListOrder: UInt8, ProtoEnumeration {
     case due = 5
     /// Active cases, newest first, followed by ended cases, most recently ended first.
     case liveFirst = 6
-    /// By `Case.stage`. Within a stage, urgent cases come first, then the earliest SLA target, the
+    /// By `Case.stage`. Within a stage, urgent cases come first, then the earliest `Case.ranked_at`, the
     /// highest priority and the oldest case. The last stage has the most recently changed case first.
     /// Staff only.
     case work = 7
@@ -1096,6 +1096,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var copies: [String] = []
         internal var answerDueMs: Int64 = 0
         internal var solutionDueMs: Int64 = 0
+        internal var rankedAtMs: Int64 = 0
         internal var queuedAtMs: Int64 = 0
         internal var turn: UInt32 = 0
         internal var helpCalls: [SupervisorAlert] = []
@@ -1121,6 +1122,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(330, self.number)
+            writer.plain(320, self.rankedAtMs)
             writer.plain(310, self.isRejected)
             writer.repeated(240, self.mentions)
             writer.optional(150, self.scheduledReply)
@@ -1238,6 +1240,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.scheduledReply = try reader.optional(150)
             self.mentions = try reader.repeated(240)
             self.isRejected = try reader.plain(310)
+            self.rankedAtMs = try reader.plain(320)
             self.number = try reader.plain(330)
         }
     }
@@ -1445,6 +1448,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.solutionDueMs }
         _modify { Box.makeUnique(&box); yield &box.value.solutionDueMs }
     }
+    /// The time by which the work order sorts the case: its earliest deadline, or else the one that it
+    /// would have with the SLA of the other cases. It promises nothing. 0 if nobody waits. Staff only.
+    package var rankedAtMs: Int64 {
+        get { box.value.rankedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.rankedAtMs }
+    }
     /// The time at which the case entered its queue, which determines its position. Staff only.
     package var queuedAtMs: Int64 {
         get { box.value.queuedAtMs }
@@ -1567,7 +1576,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {

@@ -440,6 +440,7 @@ field Case 140 is_merged isMerged bool plain
 field Case 150 scheduled_reply scheduledReply ScheduledReply optional
 field Case 240 mentions mentions Mention repeated
 field Case 310 is_rejected isRejected bool plain
+field Case 320 ranked_at rankedAt int64 plain
 field Case 330 number number uint64 plain
 field Mention 1 name name string plain
 field Mention 2 by by string plain

@@ -67,6 +67,13 @@ extension Case {
         set { solutionDueMs = newValue.milliseconds }
     }
 
+    /// The time by which the work order sorts the case: its earliest deadline, or else the one that it
+    /// would have with the SLA of the other cases. It promises nothing. 0 if nobody waits. Staff only.
+    public var rankedAt: Date? {
+        get { Date?(milliseconds: rankedAtMs) }
+        set { rankedAtMs = newValue.milliseconds }
+    }
+
     /// The time at which the case entered its queue, which determines its position. Staff only.
     public var queuedAt: Date? {
         get { Date?(milliseconds: queuedAtMs) }

@@ -138,7 +138,7 @@ extension Case {
             let group = Int64((stage ?? .toAnswer).rawValue) * 2
             guard stage != .done else { return Self.rank(group, -updatedAtMs, -number) }
             let (first, level) = (priority == .urgent ? group : group + 1, priority?.rawValue ?? 0)
-            return Self.rank(first, slaTargetMs ?? .max, -Int64(level), number)
+            return Self.rank(first, rankedAtMs == 0 ? .max : rankedAtMs, -Int64(level), number)
         }
     }
 

@@ -25,6 +25,7 @@ extension Case {
         if record.lastMessage?.isCustomers == true { lastMessage?.customers = true }
         answerDueMs = record.slaDueAt(.answer)?.rawValue ?? 0
         solutionDueMs = record.slaDueAt(.solution)?.rawValue ?? 0
+        rankedAtMs = record.rankedAt?.rawValue ?? 0
         unread = record.isUnread
         stage = record.stage
         scheduledReply = record.schedule.map { schedule in

@@ -117,6 +117,7 @@ import Testing
             back[keyPath: clock] = nil
         }
         (expected.workedOnSince, back.workedOnSince) = (nil, nil)
+        (expected.standInDueAt, back.standInDueAt) = (nil, nil)
         #expect(back == expected)
     }
 
