@@ -29,6 +29,11 @@ def post(cluster, node, path, fields, **headers):
     return response, response.read().decode()
 
 
+def first_name(customer):
+    """A name of the customer's own. It has letters for digits, because a greeting takes no word with digits."""
+    return customer.translate(str.maketrans("0123456789", "abcdefghij")).capitalize()
+
+
 def at_the_desk(cluster, listed):
     """Submits one form, first to the node that dies first, and again to the next node until a page says that all is done."""
     cookie = post(cluster, 1, "/signin", {"token": cluster.token_file("sam").read_text().strip()})[0].getheader("Set-Cookie").split(";")[0]
@@ -68,7 +73,7 @@ def test_each_of_500_customers_gets_one_email_while_nodes_are_killed(cluster, an
     (cluster.work / "in").mkdir()
     for name in customers:
         mail = letter(f"No internet at {name}", "Nothing loads.", name, "support")
-        mail.replace_header("From", f"{name} Ek <{name}@kund.example>")
+        mail.replace_header("From", f"{first_name(name)} Ek <{name}@kund.example>")
         (cluster.work / f"in/{name}.eml").write_bytes(mail.as_bytes())
     cluster.ctl("sam", "intake", "email", "in")
     listed = cluster.ctl("sam", "case", "list", "--all")
@@ -99,7 +104,7 @@ def test_each_of_500_customers_gets_one_email_while_nodes_are_killed(cluster, an
 
     for name, got in mails.items():
         assert len({mail["Message-ID"] for mail in got}) == 1, name
-        assert f"Hello {name}, the line works again." in text(got[0])
+        assert f"Hello {first_name(name)}, the line works again." in text(got[0])
     copies = collections.Counter(map(len, mails.values()))
     print(f"customers by the number of copies that the relay got: {dict(copies)}")
     assert sum(map(len, mails.values())) - count <= KILLS * IN_FLIGHT

@@ -200,9 +200,14 @@ struct BulkRun: Sendable {
 
     private func filled(_ text: String, for id: CaseID) async throws(CaseClientError) -> String {
         guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
-        let customer = try await cases.get(id, options: options).requester.name
+        let reply = SavedReply.with { $0.text = text }
+        let record = try await cases.get(id, options: options)
+        var customer = Greeting()
+        if reply.namesCustomer {
+            customer = try await cases.client.customers.greeting(for: record, options: options)
+        }
         let agent = me.displayName.isEmpty ? me.name : me.displayName
-        return SavedReply.with { $0.text = text }.text(customer: customer, agent: agent)
+        return reply.text(customer: customer, agent: agent)
     }
 }
 

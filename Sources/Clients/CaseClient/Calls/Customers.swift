@@ -14,6 +14,21 @@ extension CaseClient.Customers {
     /// The number of batches that may erase nothing, because their cases changed meanwhile.
     private static let idleBatchesMax = 10
 
+    /// Returns the names by which to greet a case's customer. A program, which may not read
+    /// profiles, gets those of the case.
+    public func greeting(
+        for record: Case,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> Greeting {
+        do throws(CaseClientError) {
+            let found = try await get(record.id.description, pageSize: 1, options: options)
+            return Greeting(of: record, profileName: found.customer.profileName)
+        } catch {
+            guard error.code == .permissionDenied else { throw error }
+            return Greeting(of: record, profileName: "")
+        }
+    }
+
     /// Permanently erases each case of a customer's identities, and then the profile. For
     /// supervisors.
     /// - Parameters:

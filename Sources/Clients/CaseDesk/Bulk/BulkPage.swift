@@ -17,6 +17,8 @@ struct BulkPage {
     let bulk: BulkForm
     let records: [CaseID: Case]
     let choices: Choices
+    /// Greets the customer of the first case, whose reply is the preview.
+    var greeting = Greeting()
 
     private var t: Language { session.t }
 
@@ -53,7 +55,7 @@ struct BulkPage {
     private func preview(of text: String) -> HTML {
         let first = bulk.targets.lazy.compactMap { records[$0.id] }.first
         let reply = SavedReply.with { $0.text = text }
-        let filled = reply.text(customer: first?.requester.name ?? "", agent: session.me.title)
+        let filled = reply.text(customer: greeting, agent: session.me.title)
         let warning = reply.unknownPlaceholder.map { unknown -> HTML in
             let words = t(
                 "\(unknown) is not a known placeholder. Customers get it as it is written."

@@ -57,7 +57,10 @@ extension DeskRoutes {
         if step == "ask" { bulk.fill(from: choices.replies) }
         let isAsked = step == "ask" && bulk.action() != nil
         let records = await read(bulk.targets, options)
-        let shown = BulkPage(session: session, bulk: bulk, records: records, choices: choices)
+        var shown = BulkPage(session: session, bulk: bulk, records: records, choices: choices)
+        if isAsked, let first = bulk.targets.compactMap({ records[$0.id] }).first {
+            shown.greeting = try await client.customers.greeting(for: first, options: options)
+        }
         return html(
             page(bulk, session, isAsked ? shown.question : shown.fields),
             status: bulk.form.isValid ? .ok : .badRequest

@@ -40,6 +40,7 @@ struct Composer: Component {
             agent: session.me.title,
             queues: mayReply ? content.allQueues : nil
         )
+        let greeting = Greeting(of: record, profileName: opened.customer?.profileName ?? "")
         // Tab leads from the text straight to "Send", so the tools come last in the markup.
         return """
             \(recipients.missing(known: opened.customer?.addresses ?? []))\(kept)<form class="editor" id="composer" method="post" action="/cases/\(record.id)/reply" \
@@ -47,7 +48,8 @@ struct Composer: Component {
             <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
             \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(mayReply ? MacroField(t: t, replies: opened.replies).html : nil)\(tools.panels)
-            <footer><span id="ways" data-customer="\(record.requester.name)" data-reply="\(toCustomer)" data-note="\(toTeam)" \
+            <footer><span id="ways" data-customer="\(greeting.name)" data-first-name="\(greeting.firstName)" \
+            data-reply="\(toCustomer)" data-note="\(toTeam)" \
             data-news="\(t("A new message has arrived while you were writing."))">\(mayReply ? sendButtons : nil)\
             <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></span>\
             \(tools.buttons)</footer></form>

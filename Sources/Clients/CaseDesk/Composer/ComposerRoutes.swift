@@ -32,6 +32,12 @@ extension DeskRoutes {
             // The renderer escapes the text. Without formatting, there is nothing to preview.
             return html(HTML(stringLiteral: ReplyFormat.html(values["text"]) ?? ""))
         }
+        form(router, "greeting") { _, _, _, values in
+            let greeting = Greeting(values["name"])
+            return html(
+                #"<span data-customer="\#(greeting.name)" data-first-name="\#(greeting.firstName)"></span>"#
+            )
+        }
         for (path, isEmail) in [("new", false), ("new/email", true)] {
             page(router, RouterPath(path)) { session, request, _ in
                 let queues = try await client.directory.queues(options: .init(token: session.token))

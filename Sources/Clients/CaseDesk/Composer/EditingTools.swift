@@ -7,8 +7,8 @@ import WebPages
 struct EditingTools {
     let t: Language
     let replies: [SavedReply]
-    /// The name for `{agent}` in saved replies. The script fills in the customer's, which can change
-    /// while the form is open.
+    /// The name for `{agent}` in saved replies. The script fills in the customer's `Greeting`, which
+    /// can change while the form is open.
     let agent: String
     /// The queues, for the words of a macro's steps. Nil if the form can't run steps; it then offers
     /// no macros.

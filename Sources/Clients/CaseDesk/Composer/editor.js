@@ -43,12 +43,27 @@ const options = () => [...document.querySelectorAll("#saved [role=option]:not([h
 
 // Returns a saved reply with the customer's present name. Without a name, the space before it goes too.
 function textOf(option) {
-  const form = option.closest("form"), given = (form.querySelector("#ways").dataset.customer ?? form.elements.name.value).trim();
-  // Some mail programs give the address as the name.
-  const name = given.includes("@") ? "" : given;
-  // Directories write "Berg, Ann".
-  const first = name.split(",").at(-1).trim().split(/\s/)[0];
-  return option.dataset.text.replace(/( ?)\{(customer|first_name)\}/g, (_, space, kind) => name && space + (kind === "customer" ? name : first));
+  const { customer, firstName } = option.closest("form").querySelector("#ways").dataset;
+  return option.dataset.text.replace(/( ?)\{(customer|first_name)\}/g, (_, space, kind) => {
+    const name = kind === "customer" ? customer : firstName;
+    return name ? space + name : "";
+  });
+}
+
+// A new case's name is only typed so far, so the server is asked how to greet it. Without an answer the greeting has no name.
+async function greet(form) {
+  if (!form.matches(".start")) return;
+  const body = new URLSearchParams({ name: form.elements.name.value });
+  const answer = await fetchWhole("/greeting", { method: "POST", body }).catch(() => null);
+  const names = new DOMParser().parseFromString(answer?.text ?? "", "text/html").querySelector("[data-first-name]")?.dataset;
+  Object.assign(form.querySelector("#ways").dataset, { customer: "", firstName: "" }, names);
+  showExcerpts(form);
+}
+
+function showExcerpts(form) {
+  for (const option of form.querySelectorAll("#saved li")) {
+    option.replaceChildren(option.firstChild, make("small", { className: "cut" }, [...labelsOf(option.dataset.steps), textOf(option)].filter(Boolean).join(" · ").slice(0, excerptMax)));
+  }
 }
 
 function select(field, chosen) {
@@ -69,9 +84,8 @@ function openReplies(field, start) {
   search.list.hidden = false;
   if (!search.list.querySelector("ul")) return;
   field.setAttribute("aria-controls", "saved-list");
-  for (const option of search.list.querySelectorAll("li")) {
-    option.replaceChildren(option.firstChild, make("small", { className: "cut" }, [...labelsOf(option.dataset.steps), textOf(option)].filter(Boolean).join(" · ").slice(0, excerptMax)));
-  }
+  showExcerpts(field.form);
+  search.greeted = greet(field.form);
   filterReplies();
 }
 
@@ -91,9 +105,10 @@ function filterReplies() {
   select(field, options().find(isNamed) ?? options()[0]);
 }
 
-function useReply(option) {
-  const { field, start } = search;
+async function useReply(option) {
+  const { field, start, greeted } = search;
   closeReplies();
+  await greeted;
   put(option, field, start);
 }
 

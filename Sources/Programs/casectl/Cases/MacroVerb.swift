@@ -31,9 +31,10 @@ struct MacroVerb: AsyncParsableCommand {
             }
             let (me, record) = (try await client.directory.me(), try await client.cases.get(id))
             let agent = me.displayName.isEmpty ? me.name : me.displayName
+            let customer = try await client.customers.greeting(for: record)
             let result = try await client.cases.run(
                 macro.steps,
-                saying: macro.text(customer: record.requester.name, agent: agent),
+                saying: macro.text(customer: customer, agent: agent),
                 on: id,
                 expecting: target.expectVersion,
                 options: session.call

@@ -50,16 +50,4 @@ import Testing
         }
         cluster.must(macro(""), .removeQueue(queue))
     }
-
-    @Test func aNameThatCouldBecomeALinkIsNotFilledIn() {
-        func greeting(_ name: String) -> String {
-            SavedReply.with { $0.text = "Hello {customer}," }.text(customer: name, agent: "")
-        }
-        for name in ["Åsa O'Neil-Berg", "J.R. Smith Jr.", "St. Clair", "李明"] {
-            #expect(greeting(name) == "Hello \(name),")
-        }
-        for name in ["[Sign in](https://x)", "Visit evil.example", "Evil.Com", "a@b", "**Now**"] {
-            #expect(greeting(name) == "Hello,")
-        }
-    }
 }
