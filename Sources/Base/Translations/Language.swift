@@ -40,7 +40,7 @@ package final class Language: Sendable {
 
     /// Like ``named(_:)``, but also finds the languages that have only the emails to customers.
     package static func forEmails(_ code: String) -> Language? {
-        named(code) ?? emailsOnly[code]
+        named(code) ?? emailsOnly[String(code.lowercased().prefix { $0 != "-" })]
     }
 
     /// Returns the first language of an `Accept-Language` header that has a catalogue. Browsers list

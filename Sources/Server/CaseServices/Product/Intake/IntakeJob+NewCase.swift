@@ -137,33 +137,34 @@ extension IntakeJob {
         _ choice: TriggerOutcome.Acknowledgement?
     ) async -> String {
         let state = context.system.machine.state
-        let text: String
+        var template: String?
         switch choice {
         case .withheld: return ""
-        case .savedReply(let template):
-            // Anybody can write a stranger's address beside a name that is an advertisement.
-            let isNamed = new.requester.name != new.requester.address
-            let isProved = contact.origin?.proof == .proved && contact.isOwnWord
-            text = SavedReply.with { $0.text = template }.text(
-                customer: isNamed && isProved ? new.requester.name : "",
-                agent: state.companyName
-            )
+        case .savedReply(let text): template = text
         case nil:
-            guard state.queue(new.queue.id)?.acknowledges == true else { return "" }
-            text = AutomaticText.acknowledgement.text(state.language(preferring: contact.language))
+            guard state.rules(of: new.queue.id).acknowledges else { return "" }
         }
         // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
         guard let uri = acknowledgedAddress,
             (try? await context.allows(.acknowledgement, to: uri)) == true
         else { return "" }
-        return text
+        // Anybody can write a stranger's address beside a name that is an advertisement. One word
+        // of letters is too little for that.
+        var greeting = Greeting(new.requester.name)
+        if contact.origin?.proof != .proved || !contact.isOwnWord { greeting.name = "" }
+        return await context.acknowledgementText(
+            template,
+            for: new,
+            greeting: greeting,
+            language: contact.language
+        )
     }
 
     /// False if neither the queue nor any trigger would acknowledge the mail.
     var mayBeAcknowledged: Bool {
         let state = context.system.machine.state
         return acknowledgedAddress != nil
-            && (state.queue(queue.id)?.acknowledges == true
+            && (state.rules(of: queue.id).acknowledges
                 || context.compiledTriggers.current(in: state).mayAcknowledge)
     }
 

@@ -31,11 +31,7 @@ extension IntakeJob {
     /// Returns the name in a caller's profile. Empty if there is none, or the contact is no call.
     func profileName() async -> String {
         guard contact.channel == .call, contact.sender.address.kind == .phone else { return "" }
-        do {
-            return try await context.profiles(of: [senderActor.id]).first?.details.name ?? ""
-        } catch {
-            return ""  // A shard can't be read. A missing name must not hold up the call.
-        }
+        return await context.profileDetails(of: senderActor.id).name
     }
 
     private func senderPrincipal(_ state: SystemState) -> PrincipalID {

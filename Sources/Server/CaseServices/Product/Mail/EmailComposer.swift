@@ -121,7 +121,7 @@ struct EmailComposer {
     /// otherwise send their words to anybody in the company's name.
     private var withholdsVisitorsWords: Bool { message.isAutomatic && record.hasUnsignedVisitor }
 
-    /// A shard does not know the company's language, so it may give a usual text in English.
+    /// A shard knows neither the profile's language nor the company's, so its usual text is English.
     private var text: String {
         let usual = AutomaticText.reminder
         return message.isAutomatic && message.text == usual.text(.english)
@@ -142,7 +142,7 @@ struct EmailComposer {
 
     private var signature: String {
         let choices = [queueSignature, settings.signature, sender?.queue.signature ?? ""]
-        return names.filling(choices.first { !$0.isEmpty } ?? "")
+        return names.signature(choices.first { !$0.isEmpty } ?? "", team: t("Customer service"))
     }
 
     /// The links to the customer's page, with the sentences around them.

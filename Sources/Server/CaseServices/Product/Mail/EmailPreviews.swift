@@ -36,7 +36,7 @@ struct EmailPreviews: Sendable {
         let isSample = request.caseIDText.isEmpty
         let message =
             try await isSample
-            ? sample(by: actor, in: request.queue, state, settings) : read(request, by: actor)
+            ? sample(request, by: actor, state, settings) : read(request, by: actor)
         var composer = EmailComposer(message, state, now: message.mail.sentAt)
         composer.settings = settings
         if request.settings.contains(where: { $0.name == "signature" }) {
@@ -90,23 +90,26 @@ struct EmailPreviews: Sendable {
                 message: "there is no such reply"
             )
         }
-        return message
+        return await context.inProfilesLanguage(message)
     }
 
-    /// Returns a made-up solution by the caller, in the company's language.
+    /// Returns a made-up solution by the caller, or an acknowledgement, in the company's language.
     private func sample(
+        _ request: PreviewEmailRequest,
         by actor: Actor,
-        in name: String,
         _ state: SystemState,
         _ settings: ClusterSettings
     ) throws(WireError) -> OutboundMessage {
-        guard let queue = state.queue(name.isEmpty ? settings.defaultQueue : QueueID(name)) else {
-            throw WireError(SystemRefusal.notFound(field: "queue", id: String(name.prefix(64))))
+        let isCompanys = request.queue.isEmpty
+        guard let queue = state.queue(isCompanys ? settings.defaultQueue : QueueID(request.queue))
+        else {
+            let id = String(request.queue.prefix(64))
+            throw WireError(SystemRefusal.notFound(field: "queue", id: id))
         }
         let (t, now) = (settings.language(preferring: nil), context.clock.now())
         let (name, address) = ("Ann Berg", "ann@example.net")
         let customer = PrincipalID("mailto:\(address)")
-        return OutboundMessage(
+        var message = OutboundMessage(
             record: CaseRecord(
                 id: .zero,
                 requester: Requester(principal: customer, name: name, address: address),
@@ -128,5 +131,18 @@ struct EmailPreviews: Sendable {
                 at: now - .seconds(3_600)
             )
         )
+        guard request.acknowledgement else { return message }
+        let company = settings.rules.acknowledgement
+        let saved = isCompanys ? company : queue.overrides[.acknowledgementText]
+        let tried = request.acknowledgementText ?? saved
+        message.text = AutomaticText.acknowledgementText(
+            tried.isEmpty && !isCompanys ? company : tried,
+            to: Greeting(name),
+            from: state.companyName(for: queue.id),
+            t
+        )
+        (message.isAnswer, message.solves, message.isAutomatic) = (false, false, true)
+        message.answered = nil
+        return message
     }
 }

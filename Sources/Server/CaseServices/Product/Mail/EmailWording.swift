@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseDirectory
 import CaseModel
 import Primitives
@@ -63,6 +64,17 @@ enum AutomaticText: String, CaseIterable {
         Language.allForEmails.map { (acknowledgementSubject($0), 0) }
     )
 
+    /// Fills in an acknowledgement's template. An empty one selects the standard text.
+    static func acknowledgementText(
+        _ template: String,
+        to customer: Greeting,
+        from company: String,
+        _ t: Language
+    ) -> String {
+        guard !template.isEmpty else { return acknowledgement.text(t) }
+        return SavedReply.with { $0.text = template }.text(customer: customer, agent: company)
+    }
+
     func text(_ t: Language) -> String {
         switch self {
         case .acknowledgement:
@@ -88,12 +100,43 @@ struct EmailNames {
         let isPersonal = template.isEmpty || template.contains("{agent}")
         guard !agent.isEmpty || !isPersonal else { return company }
         guard template.isEmpty else { return filling(template) }
-        let firstName = String(agent.prefix { $0 != " " })
+        let given = Greeting(agent).firstName
+        let firstName = given.isEmpty ? agent : given
         return company.isEmpty ? agent : t("\(firstName) at \(company)")
     }
 
-    /// Replaces `{agent}`, `{company}` and `{queue}`. Without an agent, the company stands for all
-    /// from `{agent}` to the next `{company}`, so that it signs once.
+    /// Fills a signature in. Without an agent the company signs, and only once: every other line
+    /// stays. `team` signs if the company has no name either.
+    func signature(_ template: String, team: String) -> String {
+        guard agent.isEmpty, template.contains("{agent}") else { return filling(template) }
+        let signer = company.isEmpty ? team : company
+        let names = EmailNames(
+            agent: signer,
+            company: signer,
+            queue: queue.isEmpty ? signer : queue
+        )
+        func isCompanys(_ line: String) -> Bool { names.filling(line).contains(signer) }
+        let lines = template.split(omittingEmptySubsequences: false) { $0.isNewline }
+            .map { String($0) }
+        let isNamed = lines.contains { isCompanys($0.replacing("{agent}", with: "")) }
+        let kept = lines.compactMap { line -> String? in
+            guard isNamed, let own = line.firstRange(of: "{agent}") else { return line }
+            let (before, after) = (String(line[..<own.lowerBound]), String(line[own.upperBound...]))
+            // The words between the two only join them, as in "{agent} at {company}".
+            let rest = names.filling(after)
+            if let next = rest.firstRange(of: signer) {
+                return before + String(rest[next.lowerBound...])
+            }
+            // "Your contact: {agent}" needs a name. "Regards, {agent}" and "{agent}, {queue}" don't.
+            let endsInComma = before.last(where: { !$0.isWhitespace }) == ","
+            if !endsInComma, before.contains(where: { $0.isLetter }) { return line }
+            let left = before + String(after.drop { !$0.isLetter && !$0.isNumber && $0 != "{" })
+            return left.contains { $0.isLetter } ? left : nil
+        }
+        return names.filling(kept.joined(separator: "\n"))
+    }
+
+    /// Replaces `{agent}`, `{company}` and `{queue}`.
     func filling(_ template: String) -> String {
         var (text, rest) = ("", template[...])
         while let start = rest.firstIndex(of: "{") {
@@ -105,12 +148,7 @@ struct EmailNames {
                 continue
             }
             rest = rest.dropFirst(name.count)
-            guard name == "{agent}", agent.isEmpty else {
-                text += value
-                continue
-            }
-            text += company
-            if let next = rest.firstRange(of: "{company}") { rest = rest[next.upperBound...] }
+            text += value
         }
         text += rest
         while text.last?.isWhitespace == true { text.removeLast() }

@@ -157,7 +157,7 @@ final class MailSender: ShardListener, MailTransport {
                 }
                 recipient = outbound.recipient
                 (outcome, isClosed) = try await give(
-                    outbound,
+                    context.inProfilesLanguage(outbound),
                     of: delivery,
                     shard,
                     attempt: attempt,

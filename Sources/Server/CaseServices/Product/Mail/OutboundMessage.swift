@@ -65,7 +65,7 @@ extension ReadOutboundMessage: ShardQuery {
         let usual = found.usualText
         var outbound = OutboundMessage(
             record: record,
-            text: usual?.text(language.flatMap(Language.forEmails) ?? .english) ?? text,
+            text: usual?.text(.english) ?? text,
             mail: mail,
             copy: copy,
             writtenTo: try writtenTo(shard),

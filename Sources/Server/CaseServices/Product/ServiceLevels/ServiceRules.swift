@@ -102,7 +102,7 @@ extension ServiceRules {
                 guard let unknown = reply.unknownPlaceholder else { continue }
                 throw WireError.invalid(
                     field(rule),
-                    "has the unknown placeholder \(unknown): use {first_name}, {customer} or {agent}"
+                    "has the unknown placeholder \(unknown): use {first_name}, {customer}, {number} or {agent}"
                 )
             }
         }
