@@ -12,4 +12,4 @@ def test_the_list_of_holidays_grows_and_shrinks(node, browser):
     admin.submit(hours=["weekly"], **{"holidays.0": "2030-12-25", "holidays.1": "2030-12-24"})
     admin.page.get_by_role("button", name="Remove this holiday").first.click()
     admin.submit()
-    assert node.ctl("queue", "list")[0]["holidays"] == ["2030-12-25"]
+    assert {row["name"]: row["value"] for row in node.ctl("settings", "list")}["holidays"] == "2030-12-25"

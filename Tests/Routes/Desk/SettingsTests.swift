@@ -35,19 +35,19 @@ import Testing
             try await mia.go("Kundtjänst Syd", "Business hours")
             try await mia.submit([
                 "hours": "weekly", "hours.sat": "on", "hours.sat.0.to": "07:00",
-                "holidays.0": "2030-12-25",
+                "holidays.0": "2030-12-25", "hours.source": "own", "holidays.source": "own",
             ])
             mia.see("after the start", in: "[role=group][aria-label=Saturday] [role=alert]")
             try await mia.submit(["hours.sat.0.to": "00:00"])
             try await mia.visit("/settings/slas?queue=kundtjanst-syd&back=/settings/teams")
             try await mia.submit([
                 "sla.all.solution": "48", "sla.urgent.first-answer": "30",
-                "sla.urgent.first-answer.unit": "m",
+                "sla.urgent.first-answer.unit": "m", "sla.source": "own",
             ])
             check(mia.address, is: "/settings/teams")
             var queue = try await entry("queue", "kundtjanst-syd", node)
             check(queue["hours"], is: "mon-fri 08:00-17:00, sat 08:00-24:00")
-            check(queue.pick("holidays", "zone"), is: [["2030-12-25"], "Europe/Stockholm"])
+            check(queue["holidays"], is: ["2030-12-25"])
             check(queue["service_levels"], is: ["solution 2d", "urgent first-answer 30m"])
             check(queue.pick("addresses", "ai_agent"), is: [["mailto:syd@example.com"], false])
             try await mia.go("Queues", "Kundtjänst Syd")

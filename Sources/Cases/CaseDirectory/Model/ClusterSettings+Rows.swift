@@ -54,7 +54,7 @@ extension ClusterSettings {
         row(
             .acknowledgementText,
             "a text of at most \(RequestLimits.valueBytesMax) bytes, or nothing",
-            "The acknowledgement; may hold {first_name}, {customer} and {agent}. Empty: a standard text in the customer's language."
+            "The acknowledgement; may hold {first_name}, {customer}, {number} and {agent}. Empty: a standard text in the customer's language."
         ),
         row(
             .remindAfter,

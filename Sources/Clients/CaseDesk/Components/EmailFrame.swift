@@ -6,10 +6,12 @@ import WebPages
 extension EmailPreview {
     /// A sample reply as a customer gets it, to stand inside a form of settings. It follows the
     /// form's unsaved fields `centre-name`, `sender-name`, `signature` and `language`.
-    /// `queue` sends the sample; empty selects the default queue.
-    static func frame(_ t: Language, queue: String = "") -> HTML {
+    /// `queue` sends the sample; empty selects the default queue. The sample of an acknowledgement
+    /// follows `acknowledgement-text` too.
+    static func frame(_ t: Language, queue: String = "", isAcknowledgement: Bool = false) -> HTML {
+        let name = queue.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
         let address =
-            "/email/frame?queue=\(queue.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")"
+            "/email/frame?queue=\(name)" + (isAcknowledgement ? "&kind=acknowledgement" : "")
         return """
             <iframe class="email-frame" name="email-preview" title="\(t("Preview of an email"))" sandbox \
             src="\(address)" data-email-preview></iframe><noscript><button formaction="\(address)" \

@@ -31,7 +31,8 @@ extension DeskRoutes {
         }
         form(router, "email/frame") { session, request, _, values in
             var values = values
-            values["queue"] = try Self.previewQuery(request)["queue"]
+            let query = try Self.previewQuery(request)
+            for name in ["queue", "kind"] { values[name] = query[name] }
             return try await emailFrame(session, values)
         }
     }
@@ -44,6 +45,8 @@ extension DeskRoutes {
         var request = PreviewEmailRequest()
         if let text = values.given("case") { request.caseID = try CaseID(checking: text) }
         (request.number, request.queue) = (UInt64(values["entry"]) ?? 0, values["queue"])
+        request.acknowledgement = values["kind"] == "acknowledgement"
+        request.acknowledgementText = values.given(QueueRule.acknowledgementText.rawValue)
         request.settings = Self.previewedSettings.compactMap { name in
             values.given(name).map { NamedValue(name, $0) }
         }

@@ -133,16 +133,21 @@ struct ChecklistPage {
         case .publicAddress:
             return box(.link, SettingsPage.name(settings["desk-address"] ?? ""), .general)
         case .hours:
-            let queue = data.queues.first { !$0.hours.isEmpty }
-            let words = WeekGrid().summary(of: queue?.hours ?? "", t)
-            return box(.clock, "\(words)", .hours, of: queue)
+            let (value, queue) = example(of: .hours, unless: "always")
+            return box(.clock, "\(WeekGrid().summary(of: value, t))", .hours, of: queue)
         case .sla:
-            let queue = data.queues.first { !$0.serviceLevels.isEmpty }
-            let words = SLAGrid().summary(of: queue?.serviceLevels.stored ?? "", t)
-            return box(.clock, "\(words)", .slas, of: queue)
+            let (value, queue) = example(of: .sla, unless: "none")
+            return box(.clock, "\(SLAGrid().summary(of: value, t))", .slas, of: queue)
         case .teammates: return #"<ul class="teammates">\#(teammates)</ul>\#(invitation)"#
         case .backup: return box(.undo, "\(t("Every change is copied to the backup."))", .backup)
         }
+    }
+
+    /// Returns the company's value for a rule. If that is `unset`, returns a queue's own.
+    private func example(of rule: QueueRule, unless unset: String) -> (String, Queue?) {
+        if let company = data.settings[rule.rawValue], company != unset { return (company, nil) }
+        let queue = data.queues.first { !["", unset].contains($0[rule]) }
+        return (queue?[rule] ?? "", queue)
     }
 
     private func box(

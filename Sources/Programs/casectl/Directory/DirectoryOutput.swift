@@ -27,9 +27,11 @@ extension Session {
     private static let changesMax = 10
 
     /// Updates a directory entry: reads it, applies `edit`, and writes it back if the directory has
-    /// not changed meanwhile. Prints each field that changed.
+    /// not changed meanwhile. Prints each field that changed. `blanks` has the words for fields
+    /// whose empty value means more than "none".
     func change<Entry: JSONConvertible & Equatable & Sendable>(
         _ name: String,
+        blanks: [String: String] = [:],
         read: () async throws -> Entry?,
         edit: (inout Entry) -> Void,
         put: (Entry, DirectoryCondition) async throws -> UInt64
@@ -45,7 +47,7 @@ extension Session {
                 let now =
                     after == before ? version : try await put(after, .directoryVersion(version))
                 let changes = zip(before.json.members, after.json.members).filter { $0 != $1 }
-                return try show(changes, of: name, directoryVersion: now)
+                return try show(changes, of: name, blanks: blanks, directoryVersion: now)
             } catch let error as CaseClientError
                 where error.kind == .directoryChanged && attempt < Self.changesMax
             {
@@ -57,12 +59,15 @@ extension Session {
     private func show(
         _ changes: [(JSONValue.Member, JSONValue.Member)],
         of name: String,
+        blanks: [String: String],
         directoryVersion version: UInt64
     ) throws {
-        func shown(_ value: JSONValue) -> String { value.cell.isEmpty ? "(none)" : value.cell }
+        func shown(_ field: JSONValue.Member) -> String {
+            field.value.cell.isEmpty ? blanks[field.name] ?? "(none)" : field.value.cell
+        }
         var text = changes.isEmpty ? "\(name) is as it was\n" : ""
         for (old, new) in changes {
-            text += "\(name): \(old.title) \(shown(old.value)) -> \(shown(new.value))\n"
+            text += "\(name): \(old.title) \(shown(old)) -> \(shown(new))\n"
         }
         let changed = changes.map { old, new in
             ["field": old.name, "before": old.value, "after": new.value] as JSONValue
@@ -85,8 +90,12 @@ extension Session {
     func show(rows: [JSONValue], _ table: Table) throws { try format.show(rows, table) }
 
     /// Prints a list. `columns` names the fields that appear in table output.
-    func show(_ list: [some JSONConvertible], columns: [String]) throws {
-        try format.show(list.map(\.json), columns: columns)
+    func show(
+        _ list: [some JSONConvertible],
+        columns: [String],
+        blanks: [String: String] = [:]
+    ) throws {
+        try format.show(list.map(\.json), columns: columns, blanks: blanks)
     }
 }
 
@@ -96,11 +105,14 @@ extension OutputFormat {
     }
 
     /// Prints one JSON object per line, or a table of the members that `columns` names.
-    func show(_ rows: [JSONValue], columns: [String]) throws {
+    func show(_ rows: [JSONValue], columns: [String], blanks: [String: String] = [:]) throws {
         var table = Table(columns.map { JSONValue.Member($0, .null).title.uppercased() })
         for row in rows {
             table.add(
-                columns.map { name in row.members.first { $0.name == name }?.value.cell ?? "" }
+                columns.map { name -> String in
+                    let cell = row.members.first { $0.name == name }?.value.cell ?? ""
+                    return cell.isEmpty ? blanks[name] ?? "" : cell
+                }
             )
         }
         try show(rows, table)

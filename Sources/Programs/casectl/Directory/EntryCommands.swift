@@ -20,6 +20,8 @@ protocol EntryOptions: ParsableArguments {
     ) async throws -> UInt64
     static func remove(_ name: String, _ session: Session) async throws -> UInt64
     static func list(_ session: Session) async throws
+    /// The words for fields whose empty value means more than "none", by their JSON keys.
+    static func blanks(_ client: CaseClient) async throws -> [String: String]
 
     func apply(to entry: inout Entry)
     /// Gives a new entry the defaults that depend on the directory.
@@ -28,6 +30,7 @@ protocol EntryOptions: ParsableArguments {
 
 extension EntryOptions {
     func complete(_ entry: inout Entry, _ client: CaseClient) async throws {}
+    static func blanks(_ client: CaseClient) async throws -> [String: String] { [:] }
 
     static var commands: [any ParsableCommand.Type] {
         [AddEntry<Self>.self, SetEntry<Self>.self, ListEntries<Self>.self, RemoveEntry<Self>.self]
@@ -84,6 +87,7 @@ private struct SetEntry<Options: EntryOptions>: SessionCommand {
     func run(_ session: Session) async throws {
         try await session.change(
             name,
+            blanks: try await Options.blanks(session.client),
             read: { try await Options.find(name, session.client) },
             edit: options.apply,
             put: { try await Options.put($0, if: $1, session) }

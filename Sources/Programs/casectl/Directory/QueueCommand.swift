@@ -6,10 +6,14 @@ struct QueueCommand: AsyncParsableCommand {
         commandName: "queue",
         abstract: "Queues in the directory.",
         discussion: """
+            A queue has the company's SLA, business hours and automatic emails, which `casectl \
+            settings` sets. The options here override them for one queue.
+
             EXAMPLES
               casectl queue add billing --address billing@example.com
               casectl queue set billing --service-level "first-answer 4h"
               casectl queue set billing --hours "mon-fri 08:00-17:00" --holiday 2026-12-25
+              casectl queue set billing --service-level none --as-company hours
             """,
         subcommands: QueueOptions.commands + [
             RestoreEntry<Self>.self
@@ -18,6 +22,17 @@ struct QueueCommand: AsyncParsableCommand {
 }
 
 private struct QueueOptions: EntryOptions {
+    struct Rule: ExpressibleByArgument {
+        static var allValueStrings: [String] { QueueRule.allCases.map(\.rawValue) }
+
+        let rule: QueueRule
+
+        init?(argument: String) {
+            guard let rule = QueueRule(rawValue: argument) else { return nil }
+            self.rule = rule
+        }
+    }
+
     static let noun = "a queue"
     static let removal = "Remove a queue whose cases are all closed. The default queue stays."
 
@@ -35,6 +50,9 @@ private struct QueueOptions: EntryOptions {
 
     @Flag(inversion: .prefixedNo, help: "Acknowledge each email that opens a case.")
     var acknowledge: Bool?
+
+    @Option(help: "The acknowledgement's text, with the placeholders of a saved reply.")
+    var acknowledgementText: String?
 
     @Option(help: "The signature below each reply by email.")
     var signature: String?
@@ -78,28 +96,22 @@ private struct QueueOptions: EntryOptions {
     @Option(
         help: """
             An SLA target, in opening hours: "first-answer 4h", "next-answer 8h", \
-            "solution 40h", or for one priority "urgent first-answer 30m". Repeatable.
+            "solution 40h", or for one priority "urgent first-answer 30m". Repeatable. Or none.
             """
     )
     var serviceLevel: [String] = []
 
     @Option(
         help: """
-            Opening hours, as "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00". Default: \
-            always open.
+            Opening hours, as "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or always.
             """
     )
     var hours: String?
 
-    @Option(help: "A day on which the queue is closed, as 2026-12-25. Repeatable.")
+    @Option(help: "A day on which the queue is closed, as 2026-12-25. Repeatable. Or none.")
     var holiday: [String] = []
 
-    @Option(
-        help: """
-            The time zone of hours and holidays, as Europe/Stockholm. Default: the cluster's \
-            zone when the hours are first set.
-            """
-    )
+    @Option(help: "The time zone of hours and holidays, as Europe/Stockholm.")
     var zone: String?
 
     @Flag(
@@ -126,25 +138,30 @@ private struct QueueOptions: EntryOptions {
     @Option(help: "When to remind a silent customer, once: working days, as 3d, or never.")
     var remindAfter: String?
 
-    @Option(help: "The reminder's text. Default: a standard text.")
+    @Option(help: "The reminder's text.")
     var reminder: String?
 
     @Option(
         help: """
             When an unanswered question, or a case parked without a time, returns to its owner, \
-            in working days. Default: 7d.
+            in working days.
             """
     )
     var silenceAfter: String?
+
+    @Option(help: "A rule in which the queue follows the company again. Repeatable.")
+    var asCompany: [Rule] = []
 
     @Option(help: "The name that people see.")
     var displayName: String?
 
     func apply(to entry: inout Queue) {
+        for choice in asCompany { entry[choice.rule] = "" }
         if let team { entry.team = team }
         if !address.isEmpty { entry.addresses = address.given }
         if let commentPends { entry.commentPends = commentPends }
         if let acknowledge { entry.acknowledges = acknowledge }
+        if let acknowledgementText { entry.acknowledgement = acknowledgementText }
         if let signature { entry.signature = signature }
         if !skill.isEmpty { entry.skills = skill.given }
         if let chatsOnly { entry.chatsOnly = chatsOnly }
@@ -175,12 +192,25 @@ private struct QueueOptions: EntryOptions {
         try await client.directory.queues().first { $0.name == name }
     }
 
+    static func blanks(_ client: CaseClient) async throws -> [String: String] {
+        var blanks: [String: String] = [:]
+        for setting in try await client.cluster.settings() {
+            guard let rule = QueueRule(rawValue: setting.name) else { continue }
+            let isText = rule == .acknowledgementText || rule == .reminderText
+            blanks[rule.field] = isText ? "as the company" : "as the company (\(setting.value))"
+        }
+        return blanks
+    }
+
     static func list(_ session: Session) async throws {
+        let columns = [
+            "name", "team", "addresses", "service_levels", "hours", "acknowledges", "display_name",
+        ]
+        let blanks = QueueRule.allCases.map { ($0.field, "as the company") }
         try session.show(
             try await session.client.directory.queues(),
-            columns: [
-                "name", "team", "addresses", "service_levels", "hours", "zone", "display_name",
-            ]
+            columns: columns,
+            blanks: Dictionary(uniqueKeysWithValues: blanks)
         )
     }
 

@@ -11,7 +11,10 @@ import Testing
         let rendered = ClusterSettings().rendered.map { "\($0.name)=\($0.value)" }
         #expect(
             rendered == [
-                "reopen-window=7d", "night=02:00", "zone=Etc/UTC", "key-retention=1d",
+                "reopen-window=7d", "night=02:00", "zone=Etc/UTC", "hours=always",
+                "holidays=none", "sla=none", "sla-alert=off", "acknowledge=off",
+                "acknowledgement-text=", "remind-after=never", "reminder-text=", "silence-after=7d",
+                "key-retention=1d",
                 "feed-retention=7d", "default-queue=default", "country-code=", "staff-rate=2000",
                 "requester-rate=50", "requester-budget=2",
                 "trusted-proxies=", "visitor-cases=10", "widget-cases=300",

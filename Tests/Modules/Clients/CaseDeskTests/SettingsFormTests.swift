@@ -14,6 +14,7 @@ import WebPages
         ($0.offerTime, $0.absentTime, $0.remindAfter, $0.silenceAfter) = ("1m", "30m", "3d", "7d")
         ($0.hours, $0.signature) = ("mon-fri 8:00-12:00 13:00-17:00", "Support")
         $0.serviceLevels = ["urgent first-answer 90s", "solution 2d"]
+        $0.holidays = ["none"]
     }
 
     private var data: SettingsData {
@@ -55,8 +56,9 @@ import WebPages
         (data.settings["night"], data.settings["desk-address"]) = ("every 5s", "https://a.example")
         let editors: [any SettingsForm] = [
             data.generalEditor, data.emailEditor, data.editor(of: support),
-            data.hoursEditor(of: support), data.slaEditor(of: support),
-            data.automaticEmailEditor(of: support),
+            data.rulesEditor(in: .hours, of: support), data.rulesEditor(in: .slas, of: support),
+            data.rulesEditor(in: .automaticEmails, of: support), data.rulesEditor(in: .hours),
+            data.rulesEditor(in: .slas), data.rulesEditor(in: .automaticEmails),
         ]
         for editor in editors {
             let (entry, form) = submit([:], to: editor)
@@ -85,7 +87,7 @@ import WebPages
     }
 
     @Test(arguments: [
-        (["hours": "always"], ""),
+        (["hours": "always"], "always"), (["hours.source": "company"], ""),
         (["hours.wed": ""], "mon-tue 08:00-12:00 13:00-17:00, thu-fri 08:00-12:00 13:00-17:00"),
         (["hours.mon.1.from": "12:00"], "mon 08:00-17:00, tue-fri 08:00-12:00 13:00-17:00"),
         (
@@ -98,12 +100,12 @@ import WebPages
         ),
     ])
     func theWeekGridWritesBusinessHours(changes: [String: String], hours: String) {
-        let (entry, form) = submit(changes, to: data.hoursEditor(of: support))
+        let (entry, form) = submit(changes, to: data.rulesEditor(in: .hours, of: support))
         #expect(entry == support { $0.hours = hours } && form.isValid)
     }
 
     @Test func targetsAreShownInHoursAndKeepTheirNeighbours() {
-        let editor = data.slaEditor(of: support)
+        let editor = data.rulesEditor(in: .slas, of: support)
         let form = editor.form(.english)
         #expect([form["sla.all.solution"], form["sla.all.solution.unit"]] == ["48", "h"])
         let entry = submit(["sla.low.next-answer": "8", "sla.all.solution": ""], to: editor).entry
@@ -116,11 +118,11 @@ import WebPages
     @Test func badInputIsRefusedAtItsFieldAndKept() {
         let data = data
         let attempts: [(any SettingsForm, name: String, typed: String, refused: String?)] = [
-            (data.hoursEditor(of: support), "hours.mon.0.to", "07:00", nil),
-            (data.hoursEditor(of: support), "hours.mon.1.from", "11:00", nil),
-            (data.hoursEditor(of: support), "holidays.0", "2027-02-29", nil),
-            (data.slaEditor(of: support), "sla.all.solution", "1.5", nil),
-            (data.slaEditor(of: support), "sla.all.solution", "2161", nil),
+            (data.rulesEditor(in: .hours, of: support), "hours.mon.0.to", "07:00", nil),
+            (data.rulesEditor(in: .hours, of: support), "hours.mon.1.from", "11:00", nil),
+            (data.rulesEditor(in: .hours, of: support), "holidays.0", "2027-02-29", nil),
+            (data.rulesEditor(in: .slas, of: support), "sla.all.solution", "1.5", nil),
+            (data.rulesEditor(in: .slas, of: support), "sla.all.solution", "2161", nil),
             (data.editor(of: support), "addresses", "help@example.com\nhelp", nil),
             (data.editor(of: support), "name", " ", nil),
             (data.editor(of: Queue?.none), "name", "SUPPORT", nil),
@@ -163,7 +165,7 @@ import WebPages
         let time = ContinuousClock().measure {
             let typed = ["addresses": accents, "skills": accents, "offer-time": accents]
             #expect(!submit(typed, to: data.editor(of: support)).form.isValid)
-            let hours = data.hoursEditor(of: support)
+            let hours = data.rulesEditor(in: .hours, of: support)
             #expect(!hours.fields(submit(Dictionary(dates) { $1 }, to: hours).form).text.isEmpty)
         }
         #expect(time < .seconds(10))

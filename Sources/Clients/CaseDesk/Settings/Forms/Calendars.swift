@@ -150,7 +150,7 @@ struct Holidays: Control {
         let rows = Self.rows(of: name, in: form).map { "\(name).\($0)" }
         let limit = RequestLimits.holidaysMax
         if rows.count > limit {
-            form.reject(name, form.t("A queue can have at most \(limit) holidays."))
+            form.reject(name, form.t("Enter at most \(limit) holidays."))
         }
         for row in rows where CivilDay(form[row]) == nil {
             form.reject(row, form.t("Enter a date."))

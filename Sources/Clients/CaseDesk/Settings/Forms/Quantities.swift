@@ -111,7 +111,7 @@ struct DurationControl: Control {
     }
 }
 
-/// A queue's SLA targets: a time for each kind of target and priority.
+/// SLA targets: a time for each kind of target and priority.
 struct SLAGrid: Control {
     private static let priorities: [Priority?] = [nil, .urgent, .high, .normal, .low]
     private static let targets: [SLATarget] = [.firstAnswer, .nextAnswer, .solution]

@@ -4,7 +4,7 @@ import CaseModel
 import Primitives
 import Translations
 
-/// The forms that each change a part of a queue.
+/// The form for a queue. `RuleForms.swift` has those for its hours, SLA and automatic emails.
 extension SettingsData {
     /// Returns the form for a queue's name, team and assignment, or for a new queue.
     func editor(of queue: Queue?) -> Editor<Queue> {
@@ -28,113 +28,6 @@ extension SettingsData {
                 }
             }
         )
-    }
-
-    func hoursEditor(of queue: Queue) -> Editor<Queue> {
-        let companyZone = settings["zone"] ?? ""
-        let properties: [Property<Queue>] = [
-            Property("hours", t("Business hours"), WeekGrid(), \.hours),
-            Property(
-                name: "zone",
-                label: t("Time zone"),
-                control: Choice.zones,
-                read: { $0.zone.isEmpty ? companyZone : $0.zone },
-                write: { $0.zone = $1 }
-            ),
-            Property(
-                "holidays",
-                t("Holidays"),
-                Holidays(),
-                \.holidays,
-                hint: t("The queue is closed all day on these dates.")
-            ),
-        ]
-        return editor(of: queue, [.init(properties: properties)])
-    }
-
-    func slaEditor(of queue: Queue) -> Editor<Queue> {
-        let supervisors = staff.filter { $0.role == .supervisor }.map { ($0.name, $0.title) }
-        let targets = Property<Queue>(
-            "sla",
-            t("SLA targets"),
-            SLAGrid(),
-            \.serviceLevels,
-            hint: t(
-                "An empty field means no target. A priority's own target replaces the one for all."
-            ),
-            apiNames: ["service_levels"]
-        )
-        var alerts = [
-            Property<Queue>(
-                "alert",
-                t("Alert supervisors when a case is overdue"),
-                \.callsForHelp,
-                hint: t("The owner keeps the case. Urgent cases always alert supervisors."),
-                apiNames: ["calls_for_help"]
-            )
-        ]
-        if !supervisors.isEmpty {
-            alerts.append(
-                Property(
-                    "helpers",
-                    t("Supervisors to alert"),
-                    Choices(options: supervisors),
-                    \.helpers,
-                    hint: t("If none is chosen, all supervisors of the queue's team are alerted.")
-                )
-            )
-        }
-        return editor(
-            of: queue,
-            [
-                .init(properties: [targets]),
-                .init(title: t("Supervisor alerts"), properties: alerts),
-            ]
-        )
-    }
-
-    func automaticEmailEditor(of queue: Queue) -> Editor<Queue> {
-        let range = SystemLimits.slaTargetBounds
-        let acknowledgement = Property<Queue>(
-            "acknowledges",
-            t("Acknowledge each email that opens a case"),
-            \.acknowledges,
-            hint: t("The customer learns at once that the email has arrived.")
-        )
-        let reminders: [Property<Queue>] = [
-            Property(
-                "remind-after",
-                t("Remind the customer after"),
-                DurationControl(units: [.days, .hours], range: range, empty: "never"),
-                \.remindAfter,
-                hint: t("Only working days count. Leave it empty to send no reminder.")
-            ),
-            Property(
-                "reminder",
-                t("Reminder text"),
-                TextControl(kind: .paragraphs, bytesMax: RequestLimits.lineBytesMax),
-                \.reminder,
-                hint: t("Leave it empty for a standard text in the customer's language.")
-            ),
-            Property(
-                "silence-after",
-                t("Return the case to its owner after"),
-                DurationControl(units: [.days, .hours], range: range),
-                \.silenceAfter,
-                hint: t("This also applies to a case that is parked without a date.")
-            ),
-        ]
-        return editor(
-            of: queue,
-            [
-                .init(title: t("Acknowledgement"), properties: [acknowledgement]),
-                .init(title: t("When the customer does not reply"), properties: reminders),
-            ]
-        )
-    }
-
-    private func editor(of queue: Queue, _ groups: [Editor<Queue>.Group]) -> Editor<Queue> {
-        Editor(subject: queue, entry: SettingsEntry.queue, groups: groups)
     }
 
     /// Shows a queue's address without its scheme, except a chat widget's.

@@ -92,7 +92,7 @@ extension SettingsData {
                 "zone",
                 t("Time zone"),
                 Choice.zones,
-                hint: t("Business hours that are already set keep their own time zone.")
+                hint: t("Business hours and reports go by it.")
             ),
             setting(
                 "language",

@@ -91,6 +91,9 @@ struct AuditLabels {
         self.labels = [
             "settings": labels(
                 data.generalEditor,
+                data.rulesEditor(in: .hours),
+                data.rulesEditor(in: .slas),
+                data.rulesEditor(in: .automaticEmails),
                 data.emailEditor,
                 data.visitorEditor,
                 data.modelsEditor,
@@ -98,9 +101,9 @@ struct AuditLabels {
             ),
             "queue": labels(
                 data.editor(of: queue),
-                data.hoursEditor(of: queue),
-                data.slaEditor(of: queue),
-                data.automaticEmailEditor(of: queue)
+                data.rulesEditor(in: .hours, of: queue),
+                data.rulesEditor(in: .slas, of: queue),
+                data.rulesEditor(in: .automaticEmails, of: queue)
             ),
             "team": labels(data.editor(of: Team())),
             "webhook": labels(data.editor(of: Webhook())) + plain(["last_skipped": t("Event")]),

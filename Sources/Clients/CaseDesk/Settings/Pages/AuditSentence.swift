@@ -106,6 +106,8 @@ struct AuditSentence {
         case "centre-name": t.markup("\(who) changed the company name.")
         case "desk-address": t.markup("\(who) changed the public address.")
         case "zone": t.markup("\(who) changed the time zone.")
+        case "hours": t.markup("\(who) changed the company's business hours.")
+        case "sla": t.markup("\(who) changed the company's SLA targets.")
         case "default-queue": t.markup("\(who) changed the default queue.")
         case "signature": t.markup("\(who) changed the company's signature.")
         case "sender-name": t.markup("\(who) changed the sender name.")
@@ -117,9 +119,7 @@ struct AuditSentence {
     private var queue: HTML {
         if change.added { return t.markup("\(who) added the queue \(what).") }
         if change.removed { return t.markup("\(who) removed the queue \(what).") }
-        // The first hours or holidays also fix the queue's time zone.
-        let fields = change.fields.map(\.name).filter { $0 != "zone" }
-        return switch fields.count == 1 ? fields[0] : "" {
+        return switch field {
         case "display_name": t.markup("\(who) renamed the queue \(what).")
         case "signature": t.markup("\(who) changed the signature of the queue \(what).")
         case "hours": t.markup("\(who) changed the business hours of the queue \(what).")

@@ -55,9 +55,7 @@ extension SettingsData {
         case .chat, .form:
             return widget.map { WidgetPage(data: self, widget: $0).page }
                 ?? (name.isEmpty ? newPage : nil)
-        case .hours: return queuePage(hoursEditor)
-        case .slas: return queuePage(slaEditor)
-        case .automaticEmails: return queuePage(automaticEmailEditor)
+        case .hours, .slas, .automaticEmails: return rulesPage
         case .queues:
             return queues.first { $0.name == name }.map {
                 entryPage($0.title, editor(of: $0), t("Remove queue"), before: links(of: $0))
@@ -123,22 +121,36 @@ extension SettingsData {
         EditPage(data: self, editor: editor, address: url(), saved: url(nil, ["saved": "yes"]))
     }
 
-    /// A form that each queue has, with a link to every other queue's.
-    private func queuePage(_ editor: (Queue) -> Editor<Queue>) -> EditPage? {
-        let name = query.given("queue") ?? defaultQueue?.name
-        guard let queue = queues.first(where: { $0.name == name }) else { return nil }
-        let tabs = queues.map { other -> HTML in
-            let mark: HTML? = other.name == name ? #" aria-current="page""# : nil
-            return
-                #"<a href="\#(url(nil, ["queue": other.name]))"\#(mark) translate="no">\#(other.title)</a>"#
+    /// The company's rules, or those of the queue that the URL names, with a tab for each.
+    private var rulesPage: EditPage? {
+        let name = query["queue"]
+        func tab(_ address: String, _ label: HTML, isChosen: Bool) -> HTML {
+            let mark: HTML? = isChosen ? #" aria-current="page""# : nil
+            return #"<a href="\#(address)"\#(mark)>\#(label)</a>"#
         }
+        let company = tab(url(), "\(t("Company"))", isChosen: name.isEmpty)
+        let others = queues.map { queue -> HTML in
+            let note = differs(queue) ? t("Different") : t("As the company")
+            return tab(
+                url(nil, ["queue": queue.name]),
+                "\(SettingsPage.name(queue.title)) <small>\(note)</small>",
+                isChosen: queue.name == name
+            )
+        }
+        let tabs: HTML =
+            #"<nav class="queue-tabs" aria-label="\#(t("Queues"))">\#(company)\#(others)</nav>"#
+        guard !name.isEmpty else {
+            var companys = page(rulesEditor(in: section))
+            companys.before = tabs
+            return companys
+        }
+        guard let queue = queues.first(where: { $0.name == name }) else { return nil }
         return EditPage(
             data: self,
-            editor: editor(queue),
-            address: url(nil, ["queue": queue.name]),
-            saved: url(nil, ["queue": queue.name, "saved": "yes"]),
-            before: queues.count == 1
-                ? .nothing : #"<nav class="queue-tabs" aria-label="\#(t("Queues"))">\#(tabs)</nav>"#
+            editor: rulesEditor(in: section, of: queue),
+            address: url(nil, ["queue": name]),
+            saved: url(nil, ["queue": name, "saved": "yes"]),
+            before: tabs
         )
     }
 

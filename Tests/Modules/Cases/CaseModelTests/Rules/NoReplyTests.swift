@@ -17,7 +17,7 @@ import Testing
     private var now = thursday
     private var record: CaseRecord?
     private var events: [CaseEvent] = []
-    private var rule = NoReplyRule()
+    private var rule = NoReplyRule(remindsAfter: .days(3))
 
     private mutating func act(
         _ action: CaseAction,
@@ -122,6 +122,13 @@ import Testing
         try arrive()
         #expect(due(.remind) == nil && due(.noReply) != nil)
         #expect(record?.noReply?.mailDomain == "")
+    }
+
+    @Test mutating func nobodyIsRemindedUntilRemindersAreSwitchedOn() throws {
+        rule = NoReplyRule()
+        try ask()
+        try arrive()
+        #expect(due(.remind) == nil && due(.noReply) != nil)
     }
 
     @Test mutating func aFurtherReplyRestartsTheWait() throws {

@@ -1,0 +1,79 @@
+import CaseAPI
+import CaseModel
+import DirectorySupport
+import Primitives
+import TestTraits
+import Testing
+
+@testable import CaseDirectory
+
+@Suite(.short) struct QueueRulesTests {
+    private static let billing = QueueID("billing")
+    private static let company = [
+        NamedValue("sla", "first-answer 4h, urgent first-answer 30m"),
+        NamedValue("sla-alert", "on"),
+        NamedValue("hours", "mon-fri 08:00-17:00"), NamedValue("holidays", "2030-12-25"),
+        NamedValue("zone", "Europe/Stockholm"), NamedValue(QueueRules.offsetsName, "0:3600000"),
+        NamedValue("acknowledge", "on"), NamedValue("acknowledgement-text", "Hi {first_name}!"),
+        NamedValue("remind-after", "2d"), NamedValue("reminder-text", "Well?"),
+        NamedValue("silence-after", "5d"),
+    ]
+
+    private func cluster(overriding pairs: [NamedValue]) throws -> TestCluster {
+        var cluster = TestCluster.founded()
+        var queue = WorkQueue(id: Self.billing, team: TeamID("default"))
+        queue.overrides = try RuleOverrides(pairs)
+        cluster.must(.setSettings(Self.company), .putQueue(queue))
+        return cluster
+    }
+
+    @Test func aNewQueueHasEveryRuleOfTheCompany() throws {
+        let state = try cluster(overriding: []).reloaded()
+        let rules = state.rules(of: Self.billing)
+        for pair in Self.company {
+            guard let rule = QueueRule(rawValue: pair.name) else { continue }
+            #expect(rules.text(of: rule) == pair.value)
+        }
+        #expect(rules.service.hours.offsets.map(\.ahead) == [.seconds(3_600)])
+        #expect(state.service[Self.billing] == rules.service)
+    }
+
+    @Test func aQueueOverridesEachRuleByItself() throws {
+        let own: [QueueRule: String] = [
+            .sla: "none", .slaAlert: "off", .hours: "sat 10:00-14:00", .holidays: "none",
+            .zone: "Etc/UTC", .acknowledge: "off", .acknowledgementText: "Thanks.",
+            .remindAfter: "never", .reminderText: "Hello?", .silenceAfter: "1d",
+        ]
+        for rule in QueueRule.allCases {
+            let value = try #require(own[rule])
+            let state = try cluster(overriding: [NamedValue(rule.rawValue, value)]).reloaded()
+            for other in QueueRule.allCases {
+                let expected = other == rule ? value : state.settings.rules.text(of: other)
+                #expect(state.rules(of: Self.billing).text(of: other) == expected, "\(rule)")
+            }
+        }
+    }
+
+    @Test func aQueueWithoutTargetsSortsByThoseOfTheOthers() throws {
+        let state = try cluster(overriding: [NamedValue("sla", "none")]).state
+        let service = try #require(state.service[Self.billing])
+        #expect(service.levels.isEmpty)
+        #expect(service.standInLevels == state.settings.rules.service.levels)
+    }
+
+    @Test func aBadRuleIsRefusedUnderItsSettingsName() {
+        var cluster = TestCluster.founded()
+        let bad = [
+            "sla": "solution 1h, solution 2h", "hours": "weekdays", "holidays": "Christmas",
+            "acknowledge": "yes", "remind-after": "91d", "silence-after": "never",
+        ]
+        for (name, value) in bad {
+            let refusal = cluster.apply(.setSettings([NamedValue(name, value)])).refusal
+            guard case .invalid(let field, _) = refusal else {
+                Issue.record("\(name) took \(value)")
+                continue
+            }
+            #expect(field == name)
+        }
+    }
+}
