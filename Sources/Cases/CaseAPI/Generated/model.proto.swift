@@ -1116,11 +1116,13 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var needsCallBack: Bool = false
         internal var isMerged: Bool = false
         internal var scheduledReply: ScheduledReply?
+        internal var isUnverified: Bool = false
         internal var mentions: [Mention] = []
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(340, self.isUnverified)
             writer.plain(330, self.number)
             writer.plain(320, self.rankedAtMs)
             writer.plain(310, self.isRejected)
@@ -1242,6 +1244,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isRejected = try reader.plain(310)
             self.rankedAtMs = try reader.plain(320)
             self.number = try reader.plain(330)
+            self.isUnverified = try reader.plain(340)
         }
     }
 
@@ -1558,6 +1561,13 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.scheduledReply }
         _modify { Box.makeUnique(&box); yield &box.value.scheduledReply }
     }
+    /// True until the customer has shown that the address is theirs: it was only typed into a chat or
+    /// form, or the email was reported as forged. Staff find the case under that address, but it is not
+    /// among the customer's own cases, and only staff get `requester`.
+    public var isUnverified: Bool {
+        get { box.value.isUnverified }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
+    }
     /// The @mentions that have not been read yet, oldest first, one for each person. Reading one gives
     /// the case no new version. Staff only.
     public var mentions: [Mention] {
@@ -1576,7 +1586,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 340: "is_unverified", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1681,10 +1691,13 @@ public struct LiveChat: Hashable, Sendable, CallMessage {
     /// True if the visitor has closed the page, as far as the node has heard. Returned only by Get.
     /// Staff only.
     public var hasLeft: Bool = false
+    /// True if unseen replies have an email address to go to. Returned only by Get.
+    public var hasAddress: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(340, self.hasAddress)
         writer.plain(4, self.hasLeft)
         writer.plain(3, self.seenThrough)
         writer.plain(2, self.isLive)
@@ -1696,9 +1709,10 @@ public struct LiveChat: Hashable, Sendable, CallMessage {
         self.isLive = try reader.plain(2)
         self.seenThrough = try reader.plain(3)
         self.hasLeft = try reader.plain(4)
+        self.hasAddress = try reader.plain(340)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "is_live", 3: "seen_through", 4: "has_left"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "is_live", 3: "seen_through", 4: "has_left", 340: "has_address"] }
 }
 
 /// A phone call, as a phone system has reported it.
@@ -1968,12 +1982,14 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var call: PhoneCall?
         internal var isRedacted: Bool = false
         internal var articles: ArticleUse?
+        internal var isUnverified: Bool = false
         internal var handOver: HandOverReason?
         internal var otherNumber: CaseNumber = 0
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(340, self.isUnverified)
             writer.plain(330, self.otherNumber)
             writer.optional(191, self.handOver)
             writer.optional(190, self.articles)
@@ -2029,6 +2045,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.articles = try reader.known(190)
             self.handOver = try reader.known(191)
             self.otherNumber = try reader.plain(330)
+            self.isUnverified = try reader.plain(340)
         }
     }
 
@@ -2162,6 +2179,11 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.articles }
         _modify { Box.makeUnique(&box); yield &box.value.articles }
     }
+    /// True if the author may not be who they claim to be. It stays after the customer is verified.
+    public var isUnverified: Bool {
+        get { box.value.isUnverified }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
+    }
     /// The reason that an AI agent gave for an escalation, as a code. Staff only.
     public var handOver: HandOverReason? {
         get { box.value.handOver }
@@ -2185,7 +2207,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 191: "hand_over", 330: "other_number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number"] }
 }
 
 /// A line of a chat.

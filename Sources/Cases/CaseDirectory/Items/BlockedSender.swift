@@ -105,7 +105,7 @@ extension SystemState {
     package func senderToBlock(of record: CaseRecord, createdAs new: NewCase) -> String? {
         let identity = record.requester.principal.rawValue
         let details = new.firstMessage.interaction?.info ?? []
-        guard new.requester.principal == record.requester.principal, !record.isForged,
+        guard new.requester.principal == record.requester.principal, !new.isUnverified,
             !record.isSample, vouchesForSender(of: new),
             !details.contains(where: { $0.name == "reply-to" }),
             [.email, .call].contains(new.firstMessage.interaction?.channel) || new.call != nil,
@@ -118,13 +118,11 @@ extension SystemState {
         return isColleague ? nil : name
     }
 
-    /// False if somebody only typed the customer's address into a chat or form, or if a trusted mail
-    /// server could not verify it. Without such a server, every From has to be believed.
+    /// False if the customer is unverified, if a form or group relayed their email, or if a trusted
+    /// mail server could not prove its From. Without such a server, every From has to be believed.
     func vouchesForSender(of new: NewCase) -> Bool {
         let details = new.firstMessage.interaction?.info ?? []
-        let isTyped =
-            new.requester.principal.rawValue.hasPrefix("visitor:")
-            || details.contains { $0.name == "through" }
+        let isTyped = new.isUnverified || details.contains { $0.name == "through" }
         let isUnproved = details.contains { $0.name == Interaction.sender }
         return !isTyped && (!isUnproved || settings.trustedMailServers.isEmpty)
     }

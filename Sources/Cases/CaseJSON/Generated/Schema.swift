@@ -442,6 +442,7 @@ field Case 240 mentions mentions Mention repeated
 field Case 310 is_rejected isRejected bool plain
 field Case 320 ranked_at rankedAt int64 plain
 field Case 330 number number uint64 plain
+field Case 340 is_unverified isUnverified bool plain
 field Mention 1 name name string plain
 field Mention 2 by by string plain
 field Mention 3 entry entry uint64 plain
@@ -458,6 +459,7 @@ field LiveChat 1 widget widget string plain
 field LiveChat 2 is_live isLive bool plain
 field LiveChat 3 seen_through seenThrough uint64 plain
 field LiveChat 4 has_left hasLeft bool plain
+field LiveChat 340 has_address hasAddress bool plain
 field PhoneCall 1 id id string plain
 field PhoneCall 2 is_outbound isOutbound bool plain
 field PhoneCall 3 state state CallState plain
@@ -515,6 +517,7 @@ field Entry 145 is_redacted isRedacted bool plain
 field Entry 190 articles articles ArticleUse optional
 field Entry 191 hand_over handOver HandOverReason plain
 field Entry 330 other_number otherNumber uint64 plain
+field Entry 340 is_unverified isUnverified bool plain
 field ChatLine 1 at at int64 plain
 field ChatLine 2 name name string plain
 field ChatLine 3 role role Role plain

@@ -52,5 +52,6 @@ extension CaseOutline {
         )
         isInCall = record.isInCall
         isExternalChat = record.isExternalChat
+        isUnverified = record.isUnverified
     }
 }

@@ -10,6 +10,8 @@ package enum FieldName {
     package static let requesterAddress = "requester.address"
     /// The requester's phone number.
     package static let requesterPhone = "requester.phone"
+    /// The verification of the customer. Events store the address as the value.
+    package static let requesterVerified = "requester.verified"
     /// The priority. Events store its label as the value.
     package static let priority = "priority"
     /// The flag that marks the customer's final message as unread.

@@ -22,13 +22,6 @@ extension CaseRecord {
     /// True while a visitor's token opens the case, and replies go to the widget.
     package var isLiveChat: Bool { chat?.isOver == false }
 
-    /// True if the customer is a visitor of a chat or web form whom no site has vouched for. Their
-    /// address was only typed, and may be anybody's.
-    package var hasUnsignedVisitor: Bool {
-        (chat != nil || visitor != nil)
-            && requester.principal.rawValue.utf8.starts(with: "visitor:".utf8)
-    }
-
     /// True while a reply has not reached the customer, by email or in the chat, or waits for its
     /// time. The customer's time to respond does not run meanwhile.
     var isReplyUnderway: Bool { undelivered > 0 || chat?.emailAt != nil || awaitsSendTime }
@@ -85,6 +78,7 @@ extension CaseRecord {
             // The replies to the former customer are not the new one's to read.
             (chat.isOver, chat.emailAt) = (true, nil)
             (chat.missedThrough, chat.lastReply) = (max(chat.missedThrough, chat.lastReply), 0)
+        case .fieldChanged(FieldName.requesterVerified, _, _): chat.isOver = true
         case .fieldChanged(FieldName.requesterAddress, _, _):
             if chat.hasUnseenReply, mailAddress != nil { chat.emailAt = chat.emailAt ?? at }
         default: break
@@ -128,7 +122,7 @@ extension CommandContext {
             requesterName: update.requesterName,
             requesterAddress: update.requesterAddress
         )
-        guard update == allowed, record.hasUnsignedVisitor else {
+        guard update == allowed, record.isUnverified else {
             throw .invalid(
                 field: "update",
                 reason: "a visitor who is not signed in can give a name and an address, no more"

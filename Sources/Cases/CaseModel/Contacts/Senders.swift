@@ -46,12 +46,14 @@ extension CaseRecord {
         func info(_ name: String) -> String? {
             message.interaction?.info.first { $0.name == name }?.value
         }
-        guard !message.from.isEmpty else { return requester }
+        guard !message.from.isEmpty else {
+            return message.isUnverified ? requester.asClaimed : requesterOfNewCase
+        }
         let isBelieved = message.interaction.map { $0.channel == .email && !$0.isForged } ?? false
         // If a web form or mailing group relayed the mail, use the address of the original author.
         let address = info("through") == nil ? message.from : info("from") ?? message.from
         if isBelieved, info("through") == nil, kind(ofSender: address) == .customer {
-            return requester
+            return requesterOfNewCase
         }
         let uri = ContactURI.mail(address)
         return Requester(

@@ -93,7 +93,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var number: CaseNumber
         internal var lastMessage: LastMessageRecord?
         internal var noReply: NoReplyWait?
-        internal var isForged: Bool
+        internal var isUnverified: Bool
         internal var isUnanswered: Bool
         internal var standInDueAt: Timestamp?
         internal var dueAt: Timestamp?
@@ -182,7 +182,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             number: CaseNumber = .zero,
             lastMessage: LastMessageRecord? = nil,
             noReply: NoReplyWait? = nil,
-            isForged: Bool = false,
+            isUnverified: Bool = false,
             isUnanswered: Bool = false,
             standInDueAt: Timestamp? = nil,
             dueAt: Timestamp? = nil,
@@ -270,7 +270,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.number = number
             self.lastMessage = lastMessage
             self.noReply = noReply
-            self.isForged = isForged
+            self.isUnverified = isUnverified
             self.isUnanswered = isUnanswered
             self.standInDueAt = standInDueAt
             self.dueAt = dueAt
@@ -371,7 +371,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(41, self.closedAt)
             writer.optional(40, self.dueAt)
             writer.plain(39, self.isUnanswered)
-            writer.plain(38, self.isForged)
+            writer.plain(38, self.isUnverified)
             writer.optional(37, self.noReply)
             writer.optional(36, self.lastMessage)
             writer.plain(35, self.number)
@@ -449,7 +449,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.number = try reader.plain(35)
             self.lastMessage = try reader.optional(36)
             self.noReply = try reader.optional(37)
-            self.isForged = try reader.plain(38)
+            self.isUnverified = try reader.plain(38)
             self.isUnanswered = try reader.plain(39)
             self.dueAt = try reader.optional(40)
             self.closedAt = try reader.optional(41)
@@ -540,7 +540,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.number == right.number else { return false }
             guard left.lastMessage == right.lastMessage else { return false }
             guard left.noReply == right.noReply else { return false }
-            guard left.isForged == right.isForged else { return false }
+            guard left.isUnverified == right.isUnverified else { return false }
             guard left.isUnanswered == right.isUnanswered else { return false }
             guard left.standInDueAt == right.standInDueAt else { return false }
             guard left.dueAt == right.dueAt else { return false }
@@ -793,11 +793,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.noReply }
         _modify { Box.makeUnique(&box); yield &box.value.noReply }
     }
-    /// True if the mail server flagged the last mail from the customer's address as forged. No
-    /// automatic mail is then sent to that address.
-    package var isForged: Bool {
-        get { box.value.isForged }
-        _modify { Box.makeUnique(&box); yield &box.value.isForged }
+    /// True until the customer has shown that the case's address is theirs. `Verification.swift` has the
+    /// rules.
+    package var isUnverified: Bool {
+        get { box.value.isUnverified }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
     }
     /// True if the case became active again because the wait for a reply timed out. The next message
     /// clears the flag.
@@ -1094,7 +1094,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         number: CaseNumber = .zero,
         lastMessage: LastMessageRecord? = nil,
         noReply: NoReplyWait? = nil,
-        isForged: Bool = false,
+        isUnverified: Bool = false,
         isUnanswered: Bool = false,
         standInDueAt: Timestamp? = nil,
         dueAt: Timestamp? = nil,
@@ -1144,7 +1144,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isForged: isForged, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1173,6 +1173,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             queuedAt: queuedAt,
             resolvedAt: resolvedAt,
             number: number,
+            isUnverified: isUnverified,
             dueAt: dueAt,
             closedAt: closedAt,
             archivedAt: archivedAt,

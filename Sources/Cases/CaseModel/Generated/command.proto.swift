@@ -1417,6 +1417,8 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
     package var origin: String
     /// True for a requester who holds the token of a live chat, which is `only_case`.
     package var isVisitor: Bool
+    /// True if the command comes of a person's answer, from the case's address, to an email of ours.
+    package var answersOurEmail: Bool
 
     package init(
         id: PrincipalID,
@@ -1428,7 +1430,8 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         onlyCase: CaseID? = nil,
         directoryVersion: UInt64 = 0,
         origin: String = "",
-        isVisitor: Bool = false
+        isVisitor: Bool = false,
+        answersOurEmail: Bool = false
     ) {
         self.id = id
         self.role = role
@@ -1440,9 +1443,11 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         self.directoryVersion = directoryVersion
         self.origin = origin
         self.isVisitor = isVisitor
+        self.answersOurEmail = answersOurEmail
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(340, self.answersOurEmail)
         writer.plain(95, self.isVisitor)
         writer.plain(9, self.origin)
         writer.plain(8, self.directoryVersion)
@@ -1466,6 +1471,7 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         self.directoryVersion = try reader.plain(8)
         self.origin = try reader.plain(9)
         self.isVisitor = try reader.plain(95)
+        self.answersOurEmail = try reader.plain(340)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1479,6 +1485,7 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         guard left.directoryVersion == right.directoryVersion else { return false }
         guard left.origin.hasSameBytes(as: right.origin) else { return false }
         guard left.isVisitor == right.isVisitor else { return false }
+        guard left.answersOurEmail == right.answersOurEmail else { return false }
         return true
     }
 }
@@ -2084,22 +2091,26 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var from: String
         internal var chat: ChatReply?
         internal var articles: ArticleUse?
+        internal var isUnverified: Bool
 
         internal init(
             text: String = "",
             interaction: Interaction? = nil,
             from: String = "",
             chat: ChatReply? = nil,
-            articles: ArticleUse? = nil
+            articles: ArticleUse? = nil,
+            isUnverified: Bool = false
         ) {
             self.text = text
             self.interaction = interaction
             self.from = from
             self.chat = chat
             self.articles = articles
+            self.isUnverified = isUnverified
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(340, self.isUnverified)
             writer.optional(190, self.articles)
             writer.optional(95, self.chat)
             writer.plain(3, self.from)
@@ -2113,6 +2124,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.from = try reader.plain(3)
             self.chat = try reader.optional(95)
             self.articles = try reader.optional(190)
+            self.isUnverified = try reader.plain(340)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -2121,6 +2133,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.from.hasSameBytes(as: right.from) else { return false }
             guard left.chat == right.chat else { return false }
             guard left.articles == right.articles else { return false }
+            guard left.isUnverified == right.isUnverified else { return false }
             return true
         }
     }
@@ -2152,15 +2165,21 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.articles }
         _modify { Box.makeUnique(&box); yield &box.value.articles }
     }
+    /// Set by the shard if the author only claimed to be the customer. It stays after a verification.
+    package var isUnverified: Bool {
+        get { box.value.isUnverified }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
+    }
 
     package init(
         text: String = "",
         interaction: Interaction? = nil,
         from: String = "",
         chat: ChatReply? = nil,
-        articles: ArticleUse? = nil
+        articles: ArticleUse? = nil,
+        isUnverified: Bool = false
     ) {
-        box = Box(Fields(text: text, interaction: interaction, from: from, chat: chat, articles: articles))
+        box = Box(Fields(text: text, interaction: interaction, from: from, chat: chat, articles: articles, isUnverified: isUnverified))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -227,6 +227,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var movedBy: PrincipalID?
         internal var needsHelpSince: Timestamp?
         internal var isLiveChat: Bool
+        internal var isUnverified: Bool
         internal var ringsUntil: Timestamp?
         internal var isInCall: Bool
         internal var isExternalChat: Bool
@@ -249,6 +250,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             movedBy: PrincipalID? = nil,
             needsHelpSince: Timestamp? = nil,
             isLiveChat: Bool = false,
+            isUnverified: Bool = false,
             ringsUntil: Timestamp? = nil,
             isInCall: Bool = false,
             isExternalChat: Bool = false
@@ -270,12 +272,14 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.movedBy = movedBy
             self.needsHelpSince = needsHelpSince
             self.isLiveChat = isLiveChat
+            self.isUnverified = isUnverified
             self.ringsUntil = ringsUntil
             self.isInCall = isInCall
             self.isExternalChat = isExternalChat
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(340, self.isUnverified)
             writer.plain(310, self.isExternalChat)
             writer.plain(105, self.isInCall)
             writer.optional(100, self.ringsUntil)
@@ -319,6 +323,7 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.ringsUntil = try reader.optional(100)
             self.isInCall = try reader.plain(105)
             self.isExternalChat = try reader.plain(310)
+            self.isUnverified = try reader.plain(340)
         }
     }
 
@@ -407,6 +412,11 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.isLiveChat }
         _modify { Box.makeUnique(&box); yield &box.value.isLiveChat }
     }
+    /// See `CaseRecord.isUnverified`.
+    package var isUnverified: Bool {
+        get { box.value.isUnverified }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
+    }
     /// The time until which a live chat comes before other cases. See `CaseRecord.ringsUntil`.
     package var ringsUntil: Timestamp? {
         get { box.value.ringsUntil }
@@ -442,11 +452,12 @@ package struct CaseOutline: Hashable, Sendable, ProtoMessage, CustomReflectable 
         movedBy: PrincipalID? = nil,
         needsHelpSince: Timestamp? = nil,
         isLiveChat: Bool = false,
+        isUnverified: Bool = false,
         ringsUntil: Timestamp? = nil,
         isInCall: Bool = false,
         isExternalChat: Bool = false
     ) {
-        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat, ringsUntil: ringsUntil, isInCall: isInCall, isExternalChat: isExternalChat))
+        box = Box(Fields(status: status, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, requester: requester, isWithdrawn: isWithdrawn, priority: priority, queuedAt: queuedAt, returnedFrom: returnedFrom, isRinging: isRinging, escalationTarget: escalationTarget, alsoFor: alsoFor, movedBy: movedBy, needsHelpSince: needsHelpSince, isLiveChat: isLiveChat, isUnverified: isUnverified, ringsUntil: ringsUntil, isInCall: isInCall, isExternalChat: isExternalChat))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -67,6 +67,7 @@ package enum CaseMachine {
             try ContentCheck.contents(of: command.action, in: record, at: at)
             for rule in row.guards { try context.check(rule) }
             var events = try context.sent(command.recordingAssistance(in: context.events(of: row)))
+            events = context.verifying(events)
             if record.awaitsSendTime { events += context.scheduleChange(after: events) }
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)
@@ -112,7 +113,8 @@ package enum CaseMachine {
             throw .draftsOnly(new.queue.id)
         }
         if role == .requester { try ContentCheck.own(new.requester.address, of: actor) }
-        let checked = try ContentCheck.newCase(new)
+        var checked = try ContentCheck.newCase(new)
+        checked.markFirstMessage(by: role)
         var events = new.sendsMessage ? try sending(checked, command, id, at) : [.created(checked)]
         if let mail = command.mail, !new.acknowledgement.isEmpty,
             ContactURI.mail(new.requester.address) != nil
@@ -157,7 +159,7 @@ package enum CaseMachine {
             throw .invalid(field: "send", reason: "is for agents and supervisors")
         }
         let record = CaseRecord.beginning(new, id: id, at: at)
-        let hasPage = !record.requester.principal.rawValue.hasPrefix("unverified:")
+        let hasPage = !record.requester.principal.isNameOnly
         guard record.reachesCustomer, hasPage || record.mailAddress != nil else {
             throw .noWay(action: .comment)
         }

@@ -225,22 +225,22 @@ extension CommandContext {
     /// keep the current ID.
     ///
     /// If staff replace the mail address, the new address becomes the ID. If the requester had no
-    /// address before, this happens only if the name changes too. A new phone number becomes the ID
-    /// only if the current ID starts with `tel:` or `unverified:`.
+    /// address before, this happens only if the name changes too, and never to a visitor: their
+    /// chat goes on. A new phone number becomes the ID only if the current ID starts with `tel:` or
+    /// `unverified:`.
     private func correctedRequester(_ update: FieldUpdate) -> String? {
         let old = record.requester
         let isRenamed = !(update.requesterName ?? old.name).hasSameBytes(as: old.name)
         if let address = update.requesterAddress, !address.hasSameBytes(as: old.address),
-            !old.address.isEmpty || isRenamed, let uri = ContactURI.mail(address)
+            !old.address.isEmpty || isRenamed && !record.isUnverified,
+            let uri = ContactURI.mail(address)
         {
             return uri
         }
         let current = record.requester.principal.rawValue
         // Removing the address ends that customer's access. Otherwise the next address would be
         // taken for the same person's.
-        let isKnownByAddress =
-            current.hasPrefix("mailto:") || record.hasUnsignedVisitor && !old.address.isEmpty
-        if update.requesterAddress == "", isKnownByAddress {
+        if update.requesterAddress == "", current.hasPrefix("mailto:") {
             return update.requesterPhone.flatMap { ContactURI.phone($0) }
                 ?? PrincipalID.unverified(update.requesterName ?? old.name).rawValue
         }

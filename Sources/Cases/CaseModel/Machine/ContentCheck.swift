@@ -78,6 +78,10 @@ enum ContentCheck {
             guard ContactURI.mail(address) != nil else {
                 throw .invalid(field: "to", reason: "not a mail address")
             }
+            // A forward has the title and a message, which a stranger may have written.
+            guard !record.isUnverifiedMailbox(address) else {
+                throw .invalid(field: "to", reason: "is the unverified customer's: reply instead")
+            }
             guard entry <= record.entryCount else {
                 throw .invalid(field: "entry", reason: "not in this case")
             }

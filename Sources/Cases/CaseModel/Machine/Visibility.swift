@@ -4,10 +4,10 @@ extension CaseMachine {
     /// Whether `actor` may read the case. `redactedForRequester` decides which parts a requester
     /// sees.
     ///
-    /// Requesters see their own cases, unless withdrawn. Agents see their teams' cases, cases that
-    /// they own or can take back, cases escalated to their teams, and new cases also addressed to
-    /// their teams. AI agents see their queues' cases, and reviewers their teams' cases. Admins see
-    /// none.
+    /// Requesters see their own cases, unless withdrawn. An unverified case opens only to its chat
+    /// and to our emails about it. Agents see their teams' cases, cases that they own or can take
+    /// back, cases escalated to their teams, and new cases also addressed to their teams. AI agents
+    /// see their queues' cases, and reviewers their teams' cases. Admins see none.
     ///
     /// Supervisors see all cases, and are the only users who see deleted or erased ones. The system
     /// and intake also see all cases, but only to make decisions.
@@ -18,6 +18,7 @@ extension CaseMachine {
             record.id,
             status: record.status,
             isWithdrawn: record.isWithdrawn,
+            isUnverified: record.isUnverified,
             requester: record.requester.principal,
             owner: record.owner,
             queue: record.queue,
@@ -34,6 +35,7 @@ extension CaseMachine {
         _ id: CaseID,
         status: CaseStatus,
         isWithdrawn: Bool,
+        isUnverified: Bool,
         requester: PrincipalID,
         owner: PrincipalID?,
         queue: QueueID,
@@ -46,6 +48,12 @@ extension CaseMachine {
         let seesTheBin = [.supervisor, .system, .intake].contains(actor.role)
         guard status != .deleted || seesTheBin else { return false }
         switch actor.role {
+        case .requester where isUnverified:
+            // A visitor never answers to the address that they typed, or a merge would take their
+            // lines for its owner's.
+            if actor.isVisitor { return !isWithdrawn && actor.onlyCase == id }
+            let isThisCase = actor.onlyCase == id || actor.answersOurEmail
+            return !isWithdrawn && isThisCase && actor.answers(to: requester)
         case .requester: return !isWithdrawn && actor.answers(to: requester)
         case .agent:
             if actor.teams.contains(team) || owner == actor.id || mover == actor.id {

@@ -130,6 +130,10 @@ package struct CaseMerger: Sendable {
             guard target.isSample == source.isSample else {
                 return close(refusing: "a sample can be merged only with another sample")
             }
+            // A stranger who has typed the customer's address would read the replies to her.
+            guard source.isUnverified || !target.isUnverified else {
+                return close(refusing: "has an unverified customer: merge the other way")
+            }
         }
         let link = source.asSource(for: target)
         phase = .linking(source: source)

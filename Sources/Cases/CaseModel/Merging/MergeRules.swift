@@ -135,7 +135,7 @@ extension CaseCommand {
         let note = record.isTitleInternal ? record.title : ""
         let new = NewCase(
             title: record.isTitleInternal ? "" : record.title,
-            requester: record.requester,
+            requester: record.requesterOfNewCase,
             channel: record.channel == .email ? .email : .api,
             channelInfo: record.channel == .email ? record.channelInfo : [],
             firstMessage: CaseMessage(text: note, interaction: Interaction(channel: .api)),
@@ -174,6 +174,7 @@ extension CaseCommand {
             info: source.requester.name.isEmpty
                 ? [] : [NamedValue("from-name", source.requester.name)]
         )
+        message.isUnverified = source.isUnverified && !actor.hasOurEmail
         guard !message.text.isBlank || !files.isEmpty else { return nil }
         command.action = .comment(message)
         command.actor = Actor(

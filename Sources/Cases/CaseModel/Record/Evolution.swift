@@ -39,7 +39,7 @@ extension CaseRecord {
         if actor.id == next.owner { next.backSince = nil }
         next.version += 1
         if next.status != status || !action.isMark { next.changeVersion = next.version }
-        if next.noReply != nil, !next.isForged, action != .forward,
+        if next.noReply != nil, action != .forward,
             let sent = events.compactMap(\.outgoingMail).last?.mail
         {
             next.noReply?.mailDomain = String(sent.externalKey.drop { $0 != "@" }.dropFirst())
@@ -65,10 +65,10 @@ extension CaseRecord {
         switch event {
         case .created(let new):
             begin(new)
-            isForged = new.firstMessage.interaction?.isForged == true
             hasSpoken = new.channel == .call || new.asOwner && actor.role.isPerson
             senders = new.senders
             setCopies(new.firstMessage.interaction?.copies ?? [], byStaff: false)
+            beginVerification(of: new)
             // An agent who creates a case as its owner is already talking to the customer, so the
             // customer is not waiting.
             waitsSince = new.asOwner ? nil : new.firstMessage.arrival(before: at) ?? at
@@ -120,7 +120,6 @@ extension CaseRecord {
             if actor.role == .requester || byThirdParty { moved?.endWait() }
             if isFromOutside {
                 isRejected = false
-                isForged = message.interaction?.isForged == true
                 // If the customer adds a message when accepting the solution, staff should read it
                 // but need not reply.
                 if action == .acceptSolution {
@@ -412,6 +411,8 @@ extension CaseRecord {
         case FieldName.requesterAddress:
             requester.address = value
             channelInfo.removeAll { $0.name == Self.answersTo }
+            standUnderAddress()
+        case FieldName.requesterVerified: isUnverified = false
         case FieldName.requesterPhone: requester.phone = value
         case FieldName.unread: isUnread = false
         case FieldName.priority: priority = Priority(label: value) ?? priority
@@ -428,6 +429,7 @@ extension CaseRecord {
     private mutating func erase() {
         title = ""
         requester = Requester(principal: PrincipalID(""))
+        isUnverified = false
         channelInfo = []
         chat = nil
         visitor = nil

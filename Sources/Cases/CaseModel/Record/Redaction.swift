@@ -104,6 +104,8 @@ extension CaseRecord {
         shown.links.removeAll { $0.kind == .relatedTo }
         if channel == .call { shown.channelInfo = channelInfo.ofCallForRequester }
         if publicAfter > 0 { shown.channelInfo = [] }
+        // A stranger may be reading, and staff may have filled in a real customer's details.
+        if isUnverified { shown.requester = Requester(principal: PrincipalID("")) }
         shown.title = publicTitle
         shown.chat = chat?.customerFields
         // The customer may know that it is their turn, but not who else the case waits for.

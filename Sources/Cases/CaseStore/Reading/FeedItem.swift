@@ -11,6 +11,7 @@ extension CaseOutline {
             id,
             status: status,
             isWithdrawn: isWithdrawn,
+            isUnverified: isUnverified,
             requester: requester,
             owner: owner,
             queue: queue,

@@ -100,7 +100,7 @@ struct ChatStateEvent: ChatEvent {
     init(_ record: Case) {
         hasEnded = record.status == .closed || record.status == .archived
         isMerged = record.isMerged
-        hasAddress = !record.requester.address.isEmpty
+        hasAddress = record.chat?.hasAddress == true
         isWithAI = !hasEnded && record.owner == PrincipalID.assistant.rawValue
         isStaffed = record.owner.isEmpty ? nil : true
         actions = record.actions

@@ -49,6 +49,8 @@ struct ExportedCase: Encodable {
     let id, title, status, queue, owner: String
     let channel: String?
     let requester: [String: String]
+    /// True if somebody else may have given the address.
+    let unverified: Bool
     let createdAt: Date
     let closedAt: Date?
     let tags: [String]
@@ -64,6 +66,7 @@ struct ExportedCase: Encodable {
             "principal": customer.principal.rawValue, "name": customer.name,
             "address": customer.address, "phone": customer.phone,
         ]
+        unverified = record.isUnverified
         (createdAt, closedAt, tags) = (record.createdAt, record.closedAt, record.tags)
         fields = record.fields.map(ExportedValue.init)
         channelInfo = record.channelInfo.map(ExportedValue.init)
@@ -81,7 +84,7 @@ struct ExportedEntry: Encodable {
     let at: Date
     let actor, text: String
     let kind, role, field, from, to: String?
-    let staffOnly: Bool
+    let staffOnly, unverified: Bool
     let interaction: [ExportedValue]
     var attachments: [File]
 
@@ -90,6 +93,7 @@ struct ExportedEntry: Encodable {
         (number, at, actor, text) = (entry.number, entry.at, entry.actor, entry.text)
         (kind, role, staffOnly) = (entry.kind?.label, entry.role?.label, entry.staffOnly)
         (field, from, to) = (given(entry.field), given(entry.from), given(entry.to))
+        unverified = entry.isUnverified
         interaction = entry.interaction.map(ExportedValue.init)
         attachments = entry.attachments.map { File(fileName: $0.fileName, mediaType: $0.mediaType) }
     }

@@ -146,6 +146,7 @@ struct EventLine {
         switch entry.field {
         // The changes of name and address that come with a new customer have their own lines.
         case "requester": return nil
+        case "requester.verified": return t.markup("The customer verified \(new)")
         case "unread": return t.markup("Marked as read by \(actor)")
         case "title": return t.markup("Subject changed to “\(new)” by \(actor)")
         case "priority":

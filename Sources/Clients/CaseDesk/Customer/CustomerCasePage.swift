@@ -51,10 +51,14 @@ struct CustomerCasePage: Component {
     // MARK: Messages
 
     private func message(_ entry: CaseEntry) -> HTML {
-        guard entry.chat.isEmpty else { return "\(entry.chat.reversed().map(message))" }
-        let isMine = entry.role == .requester || entry.kind == .created
+        guard entry.chat.isEmpty else {
+            return "\(entry.chat.reversed().map { message($0, isUnverified: entry.isUnverified) })"
+        }
+        let isMine = entry.role == .requester || entry.kind == .created && entry.from.isEmpty
         let author: HTML
-        if isMine {
+        if entry.isUnverified {
+            author = unverifiedAuthor
+        } else if isMine {
             // Anybody who got the email can write through its link, so that need not be "you".
             let isByLink = !entry.linkSentTo.isEmpty && session.me.onlyCase.isEmpty
             author = "\(isByLink ? t("Via the link sent to \(entry.linkSentTo)") : t("You"))"
@@ -70,9 +74,15 @@ struct CustomerCasePage: Component {
         return item(by: author, isMine, entry.role, at: entry.atMs, body)
     }
 
-    private func message(_ line: ChatLine) -> HTML {
+    /// Anybody can give the reader's address, so such a message is not shown as theirs.
+    private var unverifiedAuthor: HTML {
+        #"\#(t("Sent in your name")) <span class="tag">\#(t("Unverified"))</span>"#
+    }
+
+    private func message(_ line: ChatLine, isUnverified: Bool) -> HTML {
         let isMine = line.role == .requester
-        let author: HTML = isMine ? "\(t("You"))" : #"<span translate="no">\#(line.name)</span>"#
+        let you: HTML = isUnverified ? unverifiedAuthor : "\(t("You"))"
+        let author: HTML = isMine ? you : #"<span translate="no">\#(line.name)</span>"#
         let body: HTML = #"<p class="text" translate="no">\#(line.text)</p>"#
         return item(by: author, isMine, line.role, at: line.atMs, body)
     }
@@ -121,7 +131,7 @@ struct CustomerCasePage: Component {
             "comment",
             #"class="composer write" data-live data-case="\#(record.id)""#,
             """
-            \(question)\(handOverNotice)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
+            \(unverifiedNotice)\(question)\(handOverNotice)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
             <footer><button class="primary">\(t("Send"))</button></footer>\(MessageBody.filePicker(t, takesPhotos: true))
             """
         )
@@ -133,6 +143,14 @@ struct CustomerCasePage: Component {
             entries.last(where: { $0.kind == .comment && $0.isByStaff })?.role == .aiAgent
         else { return nil }
         return #"<p class="ask-you" role="status">\#(t("A person will answer you."))</p>"#
+    }
+
+    private var unverifiedNotice: HTML? {
+        guard record.isUnverified else { return nil }
+        let words = t(
+            "Answer here to confirm that this case is yours. If it is not, you need do nothing."
+        )
+        return #"<p class="ask-you" role="status">\#(words)</p>"#
     }
 
     private var mergeNotice: HTML? {

@@ -31,6 +31,7 @@ extension Case {
         self.isRejected = value.isRejected
         self.number = value.number
         if let item = value.lastMessage { self.lastMessage = .init(item) }
+        self.isUnverified = value.isUnverified
         if let item = value.dueAt { self.dueAtMs = item.rawValue }
         if let item = value.closedAt { self.closedAtMs = item.rawValue }
         if let item = value.archivedAt { self.archivedAtMs = item.rawValue }

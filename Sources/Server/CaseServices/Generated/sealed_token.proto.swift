@@ -34,7 +34,7 @@ package struct SealedToken: Hashable, Sendable, ProtoMessage {
     package var holder: PrincipalID
     package var expiresAt: Timestamp
     /// The only case that the token opens, and its customer. The token fails once the case has
-    /// another.
+    /// another. An unverified visitor's token names no customer, and ends with the live chat.
     package var caseID: CaseID?
     package var requester: PrincipalID?
     /// A session, or the session that a sign-in link starts.

@@ -37,6 +37,7 @@ export class Chat {
   #isOpen = false;
   #isReporting = false;
   #isHeldBack = false;
+  #continuesByEmail = false;
   #typingTimer;
   #ringTimer;
 
@@ -105,7 +106,8 @@ export class Chat {
   }
 
   // The token opens the case no more. The next line begins a new chat.
-  ended() {
+  ended({ field }) {
+    this.#continuesByEmail = field === "email";
     for (const key of ["chat", "seen"]) write(key, null);
     giveBack(this.#outbox.takeBack());
     this.#show();
@@ -140,7 +142,10 @@ export class Chat {
     const chat = read("chat"), isSuspended = chat?.case === this.#stream.chat.case && chat.suspended;
     if (isSuspended && event.type === "state") write("chat", { ...chat, suspended: false });
     this.#setTrouble("stream", event.type === "trouble" && event.failures >= quietFailuresMax && !isSuspended);
-    if (event.type === "over") return chat?.case === this.#stream.chat.case ? this.ended() : this.#show();
+    if (event.type === "over") {
+      this.#continuesByEmail = event.field === "email";
+      return chat?.case === this.#stream.chat.case ? this.ended(event) : this.#show();
+    }
     if (event.type === "typing") {
       if (event.name) showAgent(event.name);
       return this.#setTyping(true);
@@ -171,7 +176,8 @@ export class Chat {
   // Follows the stored chat, which a first line, a follow-up or another tab may have changed.
   #follow(chat) {
     if (chat?.case === this.#stream?.chat.case) return;
-    if (this.#stream && !chat) appendNote(texts.over);
+    if (this.#stream && !chat) appendNote(this.#continuesByEmail ? texts.overEmail : texts.over);
+    this.#continuesByEmail = false;
     this.#stream?.close();
     [this.#lines, this.#state] = [[], undefined];
     this.#setTrouble("stream", false);

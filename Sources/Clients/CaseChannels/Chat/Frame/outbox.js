@@ -71,7 +71,7 @@ export class Outbox {
       write(line.id, null);
       this.owner.confirmed({ ...line, version: result.version, case: result.case ?? chat.case });
     } else if (result.status === 401 && chat?.case === read("chat")?.case) {
-      this.owner.ended();
+      this.owner.ended(result);
     } else if (result.status && (result.status !== 429 || (!chat && !isRepeated))) {
       // A line that may have arrived keeps its key while a limit holds it back.
       this.owner.refused(result);

@@ -99,7 +99,7 @@ export class Stream {
       try {
         // A browser's cache makes a request wait, for up to 20 seconds, behind an earlier one for the same address.
         const response = await request(`events?after=${this.#last}`, this.chat.token, { signal, cache: "no-store" });
-        if (response.status === 401) return this.#share({ type: "over" });
+        if (response.status === 401) return this.#share({ type: "over", field: (await response.json()).field });
         if (response.status === 429) waitMs = Math.min(silenceMsMax / 2, 1000 * response.headers.get("Retry-After")) || undefined;
         if (response.ok) {
           for await (const event of events(response)) {

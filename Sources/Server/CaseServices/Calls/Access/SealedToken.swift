@@ -54,7 +54,8 @@ extension SealedToken {
         in widget: WidgetRecord
     ) -> SealedToken {
         var token = uploads(of: visitor, in: widget, from: record.createdAt)
-        (token.caseID, token.requester) = (record.id, record.requester.principal)
+        token.caseID = record.id
+        if !record.isUnverified { token.requester = record.requester.principal }
         token.expiresAt = record.createdAt + caseLifetime
         return token
     }

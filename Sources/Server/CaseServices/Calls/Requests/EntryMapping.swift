@@ -52,6 +52,7 @@ extension CaseEntry {
         if context.isByLink { linkSentTo = ContactURI.address(in: context.actor.rawValue) ?? "" }
         staffOnly = context.isStaffOnly
         hasRaw = context.hasRaw
+        isUnverified = event.isUnverified
         fill(event)
     }
 

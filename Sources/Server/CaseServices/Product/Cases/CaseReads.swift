@@ -49,11 +49,7 @@ extension GetRawRequest: CaseRequest {}
 extension CaseRead {
     func read(_ shard: ShardReader) throws -> Answer {
         guard let record = try shard.record(id) else { throw WireError.notFound }
-        guard CaseMachine.maySee(caller, record) else {
-            // A visitor forgets a chat that is not found, but this one may yet be restored.
-            let waits = record.isSuspended && caller.isVisitor && caller.onlyCase == id
-            throw waits ? WireError.chatIsSuspended : WireError.notFound
-        }
+        guard CaseMachine.maySee(caller, record) else { throw WireError(hiding: record, caller) }
         return try answer(about: record, in: shard)
     }
 }
@@ -81,6 +77,7 @@ extension GetCase: CaseRead {
         var answer = Case(record, forStaff: caller.role != .requester)
         answer.actions = CaseMachine.actions(openTo: caller, on: record)
             .filter { $0 != .receiveMerge && $0 != .unlinkMerge }.map(\.label)
+        answer.chat?.hasAddress = record.mailAddress != nil
         guard caller.role != .requester else { return answer }
         answer.answersTo = record.mailAddress ?? ""
         answer.copies = record.copies.filter { ContactURI.mail($0) != nil }
@@ -194,6 +191,10 @@ extension GetHistory: CaseRead {
                 let bytes = entry.pageBytes
                 try entry.addSummaryFacts(of: record, in: shard)
                 if caller.role == .aiAgent { entry.hideScheduledReply() }
+                // An email's recipients may be a real customer's, whom staff took the visitor for.
+                if caller.isVisitor, record.isUnverified {
+                    entry.interaction.removeAll(where: \.isRecipient)
+                }
                 if event.number <= record.publicAfter { entry.staffOnly = true }
                 if includesStaff, event.isChatReply {
                     entry.replyState = record.chat?.state(ofReply: event.number)
@@ -223,6 +224,10 @@ extension GetHistory: CaseRead {
         }
         return entry
     }
+}
+
+extension NamedValue {
+    fileprivate var isRecipient: Bool { name == "to" || name == Interaction.copy }
 }
 
 extension VerifyCase: CaseRead {

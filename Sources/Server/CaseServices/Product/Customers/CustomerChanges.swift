@@ -72,7 +72,7 @@ extension CustomerService {
     func writesProfile(_ requester: Requester, by actor: Actor) -> Bool {
         actor.role.isPerson && !requester.name.isEmpty
             && !requester.address.isEmpty && !requester.phone.isEmpty
-            && !requester.principal.isUnverified
+            && !requester.principal.isNameOnly
     }
 
     /// Adds a new case's name, address and number to its customer's profile. It replaces nothing,

@@ -34,7 +34,7 @@ extension CustomerService {
         // A visitor's address is only typed, so completing it could send an email to a stranger.
         let records = try await candidates(words, by: actor)
             .filter { words.fitCustomer(of: $0) }.sorted { $0.id > $1.id }
-            .filter { !$0.requester.principal.isUnverified && !$0.requester.principal.isVisitor }
+            .filter { !$0.isUnverified && !$0.requester.principal.isAnonymous }
         var seen: Set<PrincipalID> = []
         let identities = Array(
             records.map(\.requester.principal).filter { seen.insert($0).inserted }.prefix(

@@ -87,9 +87,11 @@ struct CustomerService: Sendable {
 
 extension [CaseRecord] {
     /// The customer's name on the latest case that has one, or an empty string. A number or an
-    /// address that stands in for a name does not count.
+    /// address that stands in for a name does not count, and a stranger who has typed the address
+    /// renames no verified customer.
     var latestName: String {
-        let named = filter {
+        let verified = filter { !$0.isUnverified }
+        let named = (verified.isEmpty ? self : verified).filter {
             $0.requester.name.contains(where: \.isLetter)
                 && $0.requester.name != $0.requester.address
         }

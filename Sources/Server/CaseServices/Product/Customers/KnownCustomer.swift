@@ -35,15 +35,10 @@ struct KnownCustomer: Sendable {
     /// Throws unless the identity tells one person from another. All withheld numbers, and all
     /// namesakes, share an unverified one.
     func requirePerson(_ field: String) throws(WireError) {
-        guard !identities[0].isUnverified else {
+        guard !identities[0].isNameOnly else {
             throw .invalid(field, "has no verified address or number, and may be several people")
         }
     }
-}
-
-extension PrincipalID {
-    var isUnverified: Bool { rawValue.hasPrefix("unverified:") }
-    var isVisitor: Bool { rawValue.hasPrefix("visitor:") }
 }
 
 extension ProfileRecord {
@@ -135,7 +130,7 @@ extension ServiceContext {
             return profile.ownIdentities(among: others).first ?? profile.identities[0]
         }
         let given = PrincipalID(text)
-        if given.isUnverified || system.machine.state.hasKnown(given) { return given }
+        if given.isNameOnly || system.machine.state.hasKnown(given) { return given }
         // Thirteen digits are a phone number, even if they pass for a case's ID.
         if text.contains(where: \.isLetter), let id = CaseID(text) {
             guard let shard = shard(of: id),

@@ -78,8 +78,8 @@ extension IntakeJob {
 
     /// Completes the setup of a new case. `record` must run last: it marks the incoming message as
     /// handled, so a retry would skip any step after it.
-    func settle(_ id: CaseID, linkedTo old: CaseLinkRecord?) async throws {
-        if let old { try await linkBack(from: old, to: id) }
+    func settle(_ id: CaseID, linkedTo old: CaseLinkRecord?, verifying: Bool = false) async throws {
+        if let old { try await linkBack(from: old, to: id, verifying: verifying) }
         try await recordThread(id)
         try await record(id)
     }

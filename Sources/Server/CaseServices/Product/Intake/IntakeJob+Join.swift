@@ -115,7 +115,7 @@ extension IntakeJob {
         let own = senderRole(on: last, saying: text, continues: false)
         let former = senderRole(on: source, saying: text)
         if own == .customer || own == .nobody || former == .stranger { return own }
-        if source.requester == last.requester { return former }
+        if source.requester == last.requester, !last.isUnverified { return former }
         return own == .stranger ? .correspondent : own
     }
 
@@ -130,6 +130,7 @@ extension IntakeJob {
             on: record,
             names: senderNames,
             answersOurs: !answered(on: record.id).isEmpty,
+            provesAddress: addressee == record.requester.principal,
             isOurs: context.system.machine.state.isOwn(address: contact.writtenFrom),
             isContinued: continues && begun != nil
         )
@@ -159,8 +160,13 @@ extension IntakeJob {
         }
         if senderRole == .customer {
             var sender = senderActor
-            if begun != nil { sender.id = record.requester.principal }
-            if record.visitor != nil { sender.aliases = [record.requester.principal] }
+            if begun == nil {
+                sender.answersOurEmail = record.isUnverified
+            } else if record.isUnverified {
+                (sender.onlyCase, sender.aliases) = (record.id, [record.requester.principal])
+            } else {
+                sender.id = record.requester.principal
+            }
             return (sender, .comment(message), .commented)
         }
         message.from = contact.writtenFrom

@@ -34,7 +34,7 @@ extension IntakeJob {
             title: title == contact.sender.displayName ? name : title,
             requester: customer
                 ?? Requester(
-                    principal: sender,
+                    principal: contact.isFromForm ? .unverified(address.value) : sender,
                     name: name,
                     address: address.kind == .email ? address.value : known.address,
                     phone: address.kind == .phone ? address.value : ""
@@ -73,7 +73,8 @@ extension IntakeJob {
         let command = await creation(after: ended, by: senderRole)
         let receipt = try await propose(command, as: { .onCase($0, scope(key)) }, to: home)
             .refusalAsError.get()
-        try await settle(receipt.id, linkedTo: old)
+        let verifies = ended?.isUnverified == true && senderRole == .customer && begun == nil
+        try await settle(receipt.id, linkedTo: old, verifying: verifies)
         let outcome: SubmitOutcome = old?.kind == .followUpOf ? .followUp : .created
         return try await respond(receipt.id, outcome, duplicate: false)
     }
@@ -169,15 +170,16 @@ extension IntakeJob {
     }
 
     /// Adds a link from the ended case to the new case. No link is added if the ended case has been
-    /// erased.
-    func linkBack(from old: CaseLinkRecord, to new: CaseID) async throws {
+    /// erased. With `verifying`, the link also verifies the ended case's customer.
+    func linkBack(from old: CaseLinkRecord, to new: CaseID, verifying: Bool) async throws {
         guard let shard = context.shard(of: old.other) else { return }
         let kind: LinkKind = old.kind == .followUpOf ? .followedUpBy : .relatedTo
         let link = CaseAction.link(CaseLinkRecord(kind: kind, other: new))
         // Keep the sender and the Message-ID out of this command: use the channel as the actor, and
         // hash `key`. The command is stored with the old case, so erasing the new case would not
         // remove those details.
-        let actor = Actor(id: channel, role: .intake)
+        var actor = Actor(id: channel, role: .intake)
+        actor.answersOurEmail = verifying
         let name = ShardCommand.digest(ofName: key)
         _ = try await context.propose(
             .onCase(

@@ -53,6 +53,20 @@ extension IntakeJob {
             .filter { $0.caseID == id && $0.isGenuine(secret: secret) }
     }
 
+    /// Whether this is a person's answer to an email that went to the case's present address. A
+    /// case's ID shows nothing, because a visitor knows it and can forge From.
+    func answersEmail(of record: CaseRecord) -> Bool {
+        guard contact.channel == .email, contact.automatic == .none else { return false }
+        let ours = answered(on: record.id)
+        // A former customer has our earlier emails, and the thread's ID, whose entry is 0.
+        guard record.publicAfter == 0 else {
+            return ours.contains { $0.entry > record.publicAfter }
+        }
+        // A colleague's email to the customer may have begun the case. Its Message-ID led here.
+        let isByMessageID = !hints.contains(record.id) && !isByFormerID
+        return !ours.isEmpty || record.channel == .email && isByMessageID
+    }
+
     var secret: [UInt8] { context.system.machine.state.tokenKey }
 
     func read(_ id: CaseID) async throws -> CaseRecord? {

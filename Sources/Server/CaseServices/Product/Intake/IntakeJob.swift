@@ -32,6 +32,8 @@ struct IntakeJob: Sendable {
     /// A call or chat can arrive in several parts with the same ID. For a later part, this is the
     /// case that received the earlier part.
     var begun: CaseID?
+    /// The customer of the case whose email this one answers, if it shows that its sender got that.
+    var addressee: PrincipalID?
 
     init(
         context: ServiceContext,
@@ -97,6 +99,7 @@ struct IntakeJob: Sendable {
             guard contact.report == nil else { return try await refuseReport() }
             return try await create()
         }
+        if answersEmail(of: target) { addressee = target.requester.principal }
         return try await join(try await withFollowUps(target), saying: contact.text)
     }
 

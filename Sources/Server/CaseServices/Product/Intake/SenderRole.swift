@@ -8,7 +8,7 @@ import Mail
 /// be guessed.
 enum SenderRole: Equatable {
     /// The case's customer. The From header has their address, and our mail server does not report
-    /// it as forged.
+    /// it as forged. An unverified customer must also answer our email, which verifies them.
     case customer
     /// A third party who replies to one of our mails or is marked as a participant. Their message
     /// changes the case's status as a customer's would.
@@ -31,6 +31,7 @@ enum SenderRole: Equatable {
     ///   - names: the sender's principal ID and aliases in the directory.
     ///   - answersOurs: true if the contact references the unguessable Message-ID of one of our
     ///     mails on this case.
+    ///   - provesAddress: true if the contact answers an email to the case's customer.
     ///   - isOurs: true if the contact comes from a queue's address.
     ///   - isContinued: true if the contact continues the call or chat that started the case.
     init(
@@ -39,6 +40,7 @@ enum SenderRole: Equatable {
         on record: CaseRecord,
         names: [PrincipalID],
         answersOurs: Bool,
+        provesAddress: Bool = false,
         isOurs: Bool,
         isContinued: Bool
     ) {
@@ -50,16 +52,13 @@ enum SenderRole: Equatable {
             self = .nobody
         } else if isContinued {
             // Later parts of a chat still count as the customer's messages, even if staff have
-            // edited the customer's details since the chat began.
-            self = .customer
+            // edited the customer's details since the chat began. An anonymous visitor can't write
+            // as a customer who has been verified since.
+            let isAnonymous = names.allSatisfy(\.isAnonymous)
+            self = isAnonymous && !record.isUnverified ? .correspondent : .customer
         } else if contact.isOwnWord, names.contains(record.requester.principal) {
-            self = .customer
-        } else if contact.isOwnWord, contact.channel == .email, record.visitor != nil,
-            let typed = ContactURI.mail(record.requester.address),
-            typed == ContactURI.mail(contact.writtenFrom)
-        {
-            // Our emails to a visitor go to the address that they typed.
-            self = .customer
+            // As the customer's message, this one could be read in a stranger's chat.
+            self = record.isUnverified && !provesAddress ? .correspondent : .customer
         } else {
             // Trust a chat visitor's address only if it is verified, because visitors can type any
             // address.
@@ -68,7 +67,7 @@ enum SenderRole: Equatable {
             self =
                 switch record.kind(ofSender: contact.writtenFrom) {
                 case .machine: .nobody
-                case .customer where isTheirs: .otherAddress
+                case .customer where isTheirs: record.isUnverified ? .correspondent : .otherAddress
                 case .participant where isTheirs: .correspondent
                 default: answersOurs ? .correspondent : .stranger
                 }
@@ -84,6 +83,12 @@ extension IncomingContact {
     /// True if the sender sent the contact directly. False for forged mail and for mail relayed by
     /// a form or group.
     var isOwnWord: Bool { !isForged && writtenFrom == sender.address.value }
+
+    /// True if a web form's mailer sent the email, so that its author only typed their address. A
+    /// group passes on real emails, and marks them as a list's.
+    var isFromForm: Bool {
+        !isForged && !isOwnWord && (allowsAutomaticAnswer || automatic != .none)
+    }
 
     /// The address that actually sent the contact. For mail from a web form, this is the form's
     /// address, not the person's.

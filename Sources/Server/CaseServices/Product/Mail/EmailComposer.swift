@@ -73,7 +73,7 @@ struct EmailComposer {
             }
         }
         // The visitor chose the name as well as the address.
-        if record.hasUnsignedVisitor { email.recipient.name = "" }
+        if record.isUnverified { email.recipient.name = "" }
         var layout = EmailLayout(
             company: names.company,
             languageCode: t.code,
@@ -113,13 +113,14 @@ struct EmailComposer {
             return names.company.isEmpty
                 ? t("Your chat with us") : t("Your chat with \(names.company)")
         }
-        let hidesTitle = record.isTitleInternal || withholdsVisitorsWords
-        return hidesTitle ? t("Case \(record.id.description)") : record.title
+        // So is a form's. The subject stays after the verification, or Gmail would split the thread.
+        let wasTyped = record.visitor?.signedAs.isEmpty == true && record.publicAfter == 0
+        if record.isUnverified || wasTyped, message.forwarded == nil {
+            return names.company.isEmpty
+                ? t("Your message to us") : t("Your message to \(names.company)")
+        }
+        return record.isTitleInternal ? t("Case \(record.id.description)") : record.title
     }
-
-    /// True if no person has looked at the email, and its address was only typed. A stranger could
-    /// otherwise send their words to anybody in the company's name.
-    private var withholdsVisitorsWords: Bool { message.isAutomatic && record.hasUnsignedVisitor }
 
     /// A shard knows neither the profile's language nor the company's, so its usual text is English.
     private var text: String {
@@ -200,8 +201,6 @@ struct EmailComposer {
         }
         guard message.history.isEmpty else { return message.history.map(quote) }
         guard var answered = message.answered else { return [] }
-        // A reminder quotes staff's question. An AI agent's reply would quote the visitor.
-        if withholdsVisitorsWords, message.isByAI { return [] }
         // The built-in AI agent sends nothing but the article, since a sender can be made up.
         if message.by == .assistant { return [] }
         // The customer may have pasted a link, and will pass this email on in their reply.

@@ -34,8 +34,6 @@ extension ReadOutboundMessage {
         outbound.isAutomatic = !replies.contains { $0.role.isPerson }
         outbound.solves = outbound.record.status == .resolved
         outbound.isByAI = replies.contains { $0.role == .aiAgent }
-        // An address that was only typed may be a stranger's, who must not get the visitor's words.
-        guard !outbound.record.hasUnsignedVisitor else { return }
         outbound.answered = try answered(by: last, for: nil, of: outbound.record, shard)
     }
 

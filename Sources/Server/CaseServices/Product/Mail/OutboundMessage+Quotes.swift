@@ -18,7 +18,8 @@ extension ForwardedMessage {
         }
         if address.isEmpty, let customer {
             address = ContactURI.address(in: customer.rawValue) ?? ""
-            if customer == record.requester.principal {
+            let isVisitors = entry.event.isUnverified && entry.number > record.publicAfter
+            if customer == record.requester.principal || isVisitors {
                 (name, address) = (record.requester.name, record.requester.address)
             }
         }
@@ -77,7 +78,7 @@ extension ReadOutboundMessage {
                 hasJoined = true
                 isKnown = isKnown || found.event.outgoingMail != nil
             }
-            guard !hasJoined, found.isConversation else { return }
+            guard !hasJoined, found.isConversation, !found.isWithheld(on: record) else { return }
             messages = messages.suffix(Self.historyMax - 1) + [ForwardedMessage(found, of: record)]
         }
         guard !isKnown else { return [] }
@@ -102,7 +103,9 @@ extension ReadOutboundMessage {
         try forEachPublicEntry(before: entry, shard) {
             if $0.isConversation, $0.role.isStaff == (reply.role == .system) { last = $0 }
         }
-        guard let last, copy.map(last.isCopied) ?? true else { return nil }
+        guard let last, !last.isWithheld(on: record), copy.map(last.isCopied) ?? true else {
+            return nil
+        }
         // A forger may have named the customer in From and themselves in Reply-To. That address gets
         // back only its own email, and not what the customer has since written on their page.
         let isElsewhere = record.mailAddress != record.requester.address
@@ -128,6 +131,10 @@ extension ReadOutboundMessage {
 }
 
 extension HistoryEntry {
+    /// True if no reply may repeat anything of this entry. A stranger could otherwise send their words
+    /// to anybody in the company's name.
+    func isWithheld(on record: CaseRecord) -> Bool { record.isUnverified && event.isUnverified }
+
     fileprivate func isCopied(to address: String) -> Bool {
         event.interaction?.copies.contains { $0.lowercased() == address.lowercased() } == true
     }

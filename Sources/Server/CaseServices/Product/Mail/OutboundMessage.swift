@@ -43,11 +43,11 @@ extension ReadOutboundMessage: ShardQuery {
                 .first, found.number == entry,
             let (text, mail) = found.event.outgoingMail ?? unsent(found, of: record)
         else { return nil }
-        var keys = try mails(shard, after: 0, limit: 1)
+        var keys = try mails(of: record, shard, after: 0, limit: 1)
         let start = max(1, entry - min(entry, Self.entriesMax))
         if start < entry {
             let first = keys
-            keys += try mails(shard, after: start, limit: Int(entry - start)).drop(
+            keys += try mails(of: record, shard, after: start, limit: Int(entry - start)).drop(
                 while: first.contains
             )
         }
@@ -132,7 +132,7 @@ extension ReadOutboundMessage: ShardQuery {
     private func subject(of record: CaseRecord, _ shard: ShardReader) throws -> String {
         let first = try shard.entries(of: id, limit: 1, includeStaff: false).first
         guard let first, first.role == .intake, case .created(let new) = first.event,
-            new.channel == .email, new.requester.principal == record.requester.principal
+            new.channel == .email, !first.isWithheld(on: record)
         else { return "" }
         return new.title
     }
@@ -176,12 +176,13 @@ extension ReadOutboundMessage: ShardQuery {
     /// Also skips incoming mails whose Message-ID imitates our format and has no signature. Our
     /// reply signs such IDs, so the forger would receive a valid signature.
     private func mails(
+        of record: CaseRecord,
         _ shard: ShardReader,
         after number: UInt64,
         limit: Int
     ) throws -> [String] {
         try shard.entries(of: id, after: number, limit: limit, includeStaff: false)
-            .filter { $0.number < entry }
+            .filter { $0.number < entry && !$0.isWithheld(on: record) }
             .compactMap { $0.event.interaction }
             .filter { $0.channel == .email && $0.externalKey.contains("@") }
             .filter { !$0.sentTo.isEmpty || SentMail(messageID: $0.externalKey)?.isSigned != false }

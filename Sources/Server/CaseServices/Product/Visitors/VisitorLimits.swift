@@ -216,6 +216,20 @@ extension WireError {
         limit("widget-cases", "this chat came above the limit, and waits for review", 30_000)
     }
 
+    /// The error for a caller who may not see the case. Only the case's own visitor learns why.
+    init(hiding record: CaseRecord, _ caller: Actor) {
+        let isVisitor = caller.isVisitor && caller.onlyCase == record.id
+        if isVisitor, record.isSuspended {
+            // A visitor forgets a chat that is not found, but this one may yet be restored.
+            self = .chatIsSuspended
+        } else if isVisitor, record.status != .deleted, record.mailAddress != nil {
+            let message = "this conversation continues by email"
+            self.init(code: Code.notFound, kind: .notFound, field: "email", message: message)
+        } else {
+            self = .notFound
+        }
+    }
+
     fileprivate static func visitorCases(_ wait: Int64) -> WireError {
         limit("visitor-cases", "too many new cases from this address or user", wait)
     }

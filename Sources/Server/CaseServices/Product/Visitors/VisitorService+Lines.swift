@@ -80,6 +80,7 @@ extension VisitorService {
         let record = try await record(id)
         // The shard would remember its refusal, and repeat it after the case is restored.
         guard !record.isSuspended else { throw WireError.chatIsSuspended }
+        let isOpen = CaseMachine.maySee(command.actor, record)
         if readsFirst {
             switch try await context.query(ReadKey(scope), of: shard) {
             case .remembered(.accepted(let receipt)): return receipt.version
@@ -87,13 +88,14 @@ extension VisitorService {
             case .remembered(.refused(let refusal)): throw WireError(refusal)
             case .otherContent: throw WireError(CaseRefusal.keyReused)
             case .remembered, .unknown:
-                guard CaseMachine.maySee(command.actor, record) else { throw WireError.notFound }
+                guard isOpen else { throw WireError(hiding: record, command.actor) }
                 if record.status == .closed || record.status == .archived { return nil }
             }
         }
         switch try await context.propose(.onCase(command, scope), to: shard) {
         case .success(let receipt): return receipt.version
         case .failure(.wrongStatus): return nil
+        case .failure(.notFound) where !isOpen: throw WireError(hiding: record, command.actor)
         case .failure(let refusal): throw WireError(refusal)
         }
     }
@@ -122,10 +124,12 @@ extension VisitorService {
             else { throw WireError.notFound }
             var new = try state.requiredWidget(access.widget).newCase(
                 saying: message.text,
-                of: old.requester,
+                // The title must not tell a stranger the name that staff have filled in.
+                of: old.isUnverified ? Requester(principal: access.holder) : old.requester,
                 signedAs: old.visitor?.signedAs ?? "",
                 state
             )
+            new.requester = old.requesterOfNewCase
             new.follow(old, state)
             await context.runTriggers(on: &new, keeping: .queue)
             // A new question after "That helped" is for the AI agent again.

@@ -27,7 +27,7 @@ extension SystemState {
         guard mailFacts != nil, !isOwn(address: new.requester.address) else { return false }
         // A form's address was only typed, unless the site has signed it.
         guard new.visitor == nil else {
-            return !new.requester.principal.rawValue.hasPrefix("visitor:")
+            return !new.isUnverified
         }
         guard let mail = new.firstMessage.interaction, mail.channel == .email,
             mail.info.contains(NamedValue("from", new.requester.address)),

@@ -56,7 +56,7 @@ struct AssistantStep: Sendable {
             return .takenOver
         }
         if record.chat != nil, !record.isLiveChat { return .emailReply }
-        if record.isForged || record.hasUnsignedVisitor && !record.isLiveChat {
+        if record.isUnverified && !record.isLiveChat {
             return .noSafeAddress
         }
         return hasWholeHistory ? nil : .other

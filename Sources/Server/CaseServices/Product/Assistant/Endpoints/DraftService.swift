@@ -27,7 +27,7 @@ struct DraftService: Sendable {
     {
         let record = try await open(request.caseIDText, by: actor)
         // Reading as the customer keeps everything internal out of the prompt, and so of the draft.
-        let customer = Actor(id: record.requester.principal, role: .requester)
+        let customer = Actor(id: record.requester.principal, role: .requester, onlyCase: record.id)
         let (title, messages): (String, [Prompt.Message])
         do {
             title = try await read(GetCase.self, record, .init(), by: customer).title

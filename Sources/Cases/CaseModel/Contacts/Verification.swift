@@ -1,0 +1,108 @@
+import Primitives
+
+// Decides whether a case's customer is verified. No other place does.
+//
+// A channel that can't vouch for its sender names them anonymously, beside the address that they
+// gave. The case then stands under that address at once, so that staff, export and erasure find it.
+// The customer stays unverified until somebody shows that they read our emails at that address.
+// Staff's edits and phone calls verify nobody.
+
+extension PrincipalID {
+    /// True for a customer who is known only by a name or an invalid number. Namesakes share it.
+    package var isNameOnly: Bool { rawValue.utf8.starts(with: "unverified:".utf8) }
+    /// True for a person who is known only by one chat, form or call.
+    package var isVisitor: Bool { rawValue.utf8.starts(with: "visitor:".utf8) }
+    /// True if it is impossible to sign in under this identity.
+    package var isAnonymous: Bool { isNameOnly || isVisitor }
+}
+
+extension Requester {
+    /// The same details as somebody's mere claim, with which a new case begins unverified.
+    package var asClaimed: Requester {
+        var claimed = self
+        if !principal.isAnonymous, !address.isEmpty { claimed.principal = .unverified(address) }
+        return claimed
+    }
+}
+
+extension NewCase {
+    /// True if the case begins with an unverified customer.
+    package var isUnverified: Bool {
+        guard requester.principal.isAnonymous else { return false }
+        return ContactURI.mail(requester.address) != nil
+            || channel == .chat && requester.principal.isVisitor
+            || firstMessage.interaction?.isForged == true
+    }
+
+    /// Marks the first message if an unverified customer wrote it, and not staff or a colleague.
+    mutating func markFirstMessage(by role: Role) {
+        firstMessage.isUnverified = isUnverified && !role.isStaff && firstMessage.from.isEmpty
+    }
+}
+
+extension CaseEvent {
+    /// True for a message whose author may not be who they claim to be.
+    package var isUnverified: Bool {
+        switch self {
+        case .created(let new): new.firstMessage.isUnverified
+        case .commentAdded(let message, _):
+            message.isUnverified || message.interaction?.isForged == true
+        default: false
+        }
+    }
+}
+
+extension Actor {
+    /// True if the actor has shown that they read our emails about the case, by its link or by
+    /// answering one.
+    var hasOurEmail: Bool { answersOurEmail || isByLink && !isVisitor && !id.isAnonymous }
+}
+
+extension CaseRecord {
+    /// The customer as a new case must name them, so that it is no more verified than this one.
+    package var requesterOfNewCase: Requester { isUnverified ? requester.asClaimed : requester }
+
+    mutating func beginVerification(of new: NewCase) {
+        isUnverified = new.isUnverified
+        standUnderAddress()
+        // A forger would name themselves in Reply-To or Cc, and read the replies.
+        guard new.firstMessage.isUnverified else { return }
+        channelInfo.removeAll { $0.name == Self.answersTo }
+        copies = []
+    }
+
+    /// Makes an anonymous customer's address their identity.
+    mutating func standUnderAddress() {
+        guard requester.principal.isAnonymous, let uri = ContactURI.mail(requester.address) else {
+            return
+        }
+        requester.principal = PrincipalID(uri)
+        isUnverified = true
+    }
+
+    /// True if `address` is the unverified customer's mailbox, with any plus tag.
+    func isUnverifiedMailbox(_ address: String) -> Bool {
+        guard isUnverified, let own = ContactURI.mail(requester.address) else { return false }
+        return ContactURI.mail(address).map(ContactURI.quotaName) == ContactURI.quotaName(own)
+    }
+}
+
+extension CommandContext {
+    /// Adds the verification to the events of a command that proves the customer's address. Marks
+    /// the messages of a customer who has not proved it.
+    func verifying(_ events: [CaseEvent]) -> [CaseEvent] {
+        guard record.isUnverified else { return events }
+        if actor.hasOurEmail, command.action.name != .automaticReply {
+            let address = record.requester.address
+            return events + [
+                .fieldChanged(name: FieldName.requesterVerified, from: "", to: address)
+            ]
+        }
+        guard actor.role == .requester else { return events }
+        return events.map { event in
+            guard case .commentAdded(var message, false) = event else { return event }
+            message.isUnverified = true
+            return .commentAdded(message, byThirdParty: false)
+        }
+    }
+}
