@@ -158,7 +158,11 @@ import Testing
                         "send": flag,
                     ])
                 )
-            case 2: cases.append(try await centre.ring(from: "+4670123456\(one(0, 1, 2))"))
+            case 2:
+                let call = try await centre.ring(from: "+4670123456\(one(0, 1, 2))")
+                // The number's next call would join a live case.
+                try await centre.ctl("case close \(call) Done")
+                cases.append(call)
             default:
                 let text = "\(words())\n\nOn Monday, Bo <bo@kund.example> wrote:\n> \(words())"
                 let (subject, header) = (

@@ -32,6 +32,9 @@ import Testing
             try await customer(
                 "set \(home) --name 'Quenby Öberg' --company 'Zythum Bakery' --note 'Bakes xylocarps'"
             )
+            // A call to another team has a case of its own.
+            try await node.ctl("team add phones")
+            try await node.ctl("queue add hotline --team phones --address +46771223344")
             let call = try await centre.ring(from: "0701740612")
             check(try await centre.get(call)["title"], is: "Call from Quenby Öberg")
 

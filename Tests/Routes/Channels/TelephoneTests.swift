@@ -55,7 +55,7 @@ import Testing
             }
             check(
                 try await centre.show(lost).pick("title", "due_at"),
-                is: ["Call back: bo", .null]
+                is: ["Missed call: bo", .null]
             )
             check(try await centre.show(first)["owner"], is: .null)
 
@@ -78,7 +78,8 @@ import Testing
             let calledBack = try await centre.show(first)
             check(calledBack.pick("owner", "needs_call_back"), is: ["eva", false])
             check(calledBack["first_response_at"] != .null)
-            check(try await tell("5", "answer", back)["outcome"], is: "ignored")
+            let colleague = back.merging(["dialledNumber": "202"])
+            check(try await tell("5", "answer", colleague)["outcome"], is: "ignored")
             check(
                 try await tell("6", "newCall", ["callerNumber": "201", "dialledNumber": "202"])[
                     "outcome"
@@ -86,6 +87,7 @@ import Testing
                 is: "ignored"
             )
 
+            try await centre.ctl("case close \(first) Done")
             let again = try await tell("7", "answer", ["answeringNumber": "299"])["id"].text
             let unowned = try await centre.show(again)
             check(again != first)
@@ -102,8 +104,121 @@ import Testing
             )
 
             let hidden: JSON = ["callerNumber": "anonymous"]
-            check(try await tell("8", "hangup", hidden)["id"] != tell("9", "hangup", hidden)["id"])
+            let nobody = try await tell("8", "hangup", hidden)["id"].text
+            check(try await tell("9", "hangup", hidden)["id"].text != nobody)
+            check(
+                try await centre.show(nobody).pick("title", "needs_call_back"),
+                is: ["Missed call: Withheld number", false]
+            )
             try await node.ctl("agent set sam --phone sip:201@pbx", refuses: "eva")
+        }
+    }
+
+    private static let billing = "+46846500500"
+
+    /// Adds Eva (401) and Nils (402), and in another team Bea (501). Ann's profile has her number.
+    private func staff(_ centre: Centre) async throws {
+        for command in [
+            "queue set default --address \(Centre.number)", "team add billing",
+            "queue add billing --team billing --address \(Self.billing)",
+            "agent add eva --team default --phone 401", "agent add nils --team default --phone 402",
+            "agent add bea --team billing --phone 501",
+        ] {
+            try await centre.node.ctl(command)
+        }
+        try await centre.ctl("customer set ann@kund.example --name 'Ann Berg' --add +46701740612")
+    }
+
+    /// Submits an event or a whole record of a call, by default Ann's. Returns its case.
+    @discardableResult
+    private func submit(_ call: JSON, _ fields: JSON, _ centre: Centre) async throws -> String {
+        let usual: JSON = [
+            "callID": call, "direction": "inbound", "callerNumber": "0701740612",
+            "dialledNumber": "\(Centre.number)", "startedAt": "2026-03-02T09:00:00Z",
+        ]
+        let record = usual.merging(fields)
+        return try await centre.sam.intake.submit(.call(record.bytes)).caseIDText
+    }
+
+    /// The same steps hold for the events of calls, and for whole records.
+    private static let kinds: [JSON] = [["event": "answer"], [:]]
+
+    @Test(arguments: 0..<2) func aCallJoinsTheOneLiveCaseOfItsTeam(kind: Int) async throws {
+        try await withCentre { centre, _ in
+            try await staff(centre)
+            func call(_ id: JSON, _ fields: JSON = [:]) async throws -> String {
+                try await submit(id, Self.kinds[kind].merging(fields), centre)
+            }
+            let out: JSON = [
+                "direction": "outbound", "callerNumber": "401", "dialledNumber": "46701740612",
+            ]
+            let email = try await centre.email("Please ring me.")
+            check(try await call("1", out), is: email)
+            let answered = try await centre.show(email)
+            check(answered.pick("title", "owner"), is: ["A question", "eva"])
+            check(answered["first_response_at"] != .null)
+            check(try await call("2", ["agent": "nils"]), is: email)
+            check(try await centre.show(email)["owner"], is: "eva")
+            check(try await call("3", ["dialledNumber": "\(Self.billing)"]) != email)
+
+            let second = try await centre.email("Another matter.")
+            let own = try await call("4", out)
+            check(![email, second].contains(own))
+            check(try await centre.show(own).pick("status", "owner"), is: ["open", "eva"])
+        }
+    }
+
+    @Test(arguments: 0..<2) func theCaseFollowsEachTransfer(kind: Int) async throws {
+        try await withCentre { centre, node in
+            try await staff(centre)
+            let toQueue: JSON = ["dialledNumber": "\(Self.billing)"]
+            let steps: [(fields: JSON, state: JSON)] = [
+                (["agent": "eva"], ["default", "eva"]), (["agent": "nils"], ["default", "nils"]),
+                (["agent": "eva"], ["default", "eva"]), (["agent": "bea"], ["billing", "bea"]),
+                (["agent": "nils"], ["default", "nils"]), (toQueue, ["billing", .null]),
+            ]
+            var cases: Set<String> = []
+            for (number, step) in steps.enumerated() {
+                let time = JSON.string((node.now - 60 + Double(number)).ISO8601Format())
+                let fields = step.fields.merging(["at": time, "startedAt": time])
+                let id = try await submit("1", Self.kinds[kind].merging(fields), centre)
+                check(try await centre.show(id).pick("queue", "owner"), is: step.state)
+                cases.insert(id)
+            }
+            check(cases.count, is: 1)
+        }
+    }
+
+    @Test func aCallJoinsNoStrangersChatAndVerifiesNoForm() async throws {
+        try await withCentre { centre, node in
+            try await staff(centre)
+            _ = try await node.beginChat("My door code?", ["address": "ann@kund.example"])
+            let form = try await node.beginChat(
+                "It is dark.",
+                ["address": "ann@kund.example", "form": true]
+            ).id
+            for (number, kind) in Self.kinds.enumerated() {
+                check(try await submit(.string("\(number)"), kind, centre), is: form)
+            }
+            check(try await centre.get(form)["isUnverified"], is: true)
+        }
+    }
+
+    @Test func aCallThatAnAIAgentLeavesAloneReachesPeople() async throws {
+        try await withCentre { centre, node in
+            try await staff(centre)
+            try await node.ctl("agent add robot --role ai-agent --queue default --phone 400")
+            let id = try await submit("1", ["event": "answer", "answeringNumber": "400"], centre)
+            check(try await centre.show(id)["owner"], is: "robot")
+            try await submit("1", ["event": "hangup"], centre)
+            node.advance(by: .seconds(150))
+            try await until("people have the case") {
+                try await centre.show(id)["owner"] != "robot"
+            }
+            check(
+                try await centre.show(id).pick("title", "needs_call_back", "first_response_at"),
+                is: ["Call back: Ann Berg", true, .null]
+            )
         }
     }
 

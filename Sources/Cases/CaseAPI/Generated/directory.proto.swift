@@ -251,8 +251,8 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.addresses }
         _modify { Box.makeUnique(&box); yield &box.value.addresses }
     }
-    /// A requester's verified numbers, E.164. For an agent or supervisor: the numbers, extensions or
-    /// SIP names at which they answer calls, at most 8.
+    /// A requester's verified numbers, E.164. For an agent, supervisor or AI agent: the numbers,
+    /// extensions or SIP names at which they answer calls, at most 8.
     public var phones: [String] {
         get { box.value.phones }
         _modify { Box.makeUnique(&box); yield &box.value.phones }

@@ -18,8 +18,7 @@ public enum SubmitOutcome: UInt8, ProtoEnumeration {
     /// The mail is a delivery report for a mail that we did not send, which means that our address was
     /// forged. No case was created.
     case refused = 5
-    /// The event belongs to an internal call, or to an outgoing call that no case asked for. No case
-    /// was created.
+    /// The event belongs to an internal call. No case was created.
     case ignored = 6
 
     public var label: String {

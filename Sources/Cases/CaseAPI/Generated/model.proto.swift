@@ -1545,7 +1545,8 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.callCount }
         _modify { Box.makeUnique(&box); yield &box.value.callCount }
     }
-    /// True if a call was missed, and staff have not spoken with the customer since. Staff only.
+    /// True if a call has ended without a person, the customer still waits, and there is a number to
+    /// call. Staff only.
     public var needsCallBack: Bool {
         get { box.value.needsCallBack }
         _modify { Box.makeUnique(&box); yield &box.value.needsCallBack }

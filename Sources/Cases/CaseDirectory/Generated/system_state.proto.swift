@@ -1049,7 +1049,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     /// The address that gets a staff member's sign-in links, with ASCII letters in lower case. It is
     /// unique among staff, and is never a queue's or a mailbox's. May be empty.
     package var email: String
-    /// The phones at which an agent or supervisor answers calls: numbers in E.164 format, extensions,
+    /// The phones at which a person or an AI agent answers calls: numbers in E.164 format, extensions,
     /// or SIP names in lower case. Sorted, and unique among staff.
     package var phones: [String]
     /// True if an agent or supervisor gets emails about their cases while they are offline.

@@ -12,8 +12,8 @@ extension DirectoryEntry {
         entry.contacts = contacts.filter { later.contacts.contains($0) }
         if !entry.role.hasTeams { entry.teams = [] }
         if entry.role != .aiAgent { entry.queues = [] }
-        if !entry.role.mayOwn { (entry.skills, entry.caseMaximum) = ([], 0) }
-        if !entry.role.isPerson { (entry.phones, entry.hasEmailNotifications) = ([], false) }
+        if !entry.role.mayOwn { (entry.skills, entry.caseMaximum, entry.phones) = ([], 0, []) }
+        if !entry.role.isPerson { entry.hasEmailNotifications = false }
         return entry
     }
 }

@@ -27,7 +27,7 @@ extension DirectoryEntry: DirectoryItem {
             ("principal.skills", skills.isEmpty || role.mayOwn),
             ("principal.case_maximum", caseMaximum == 0 || role.mayOwn),
             ("principal.admin", !hasAdminPermission || role.hasTeams),
-            ("principal.phones", phones.isEmpty || role.isPerson),
+            ("principal.phones", phones.isEmpty || role.mayOwn),
             ("principal.email_notifications", !hasEmailNotifications || role.isPerson),
             ("principal.email", email.isEmpty || role.hasTeams || role == .admin),
         ] where !isAllowed {

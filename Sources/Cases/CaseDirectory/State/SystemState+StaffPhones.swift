@@ -2,23 +2,32 @@ import CaseModel
 import Primitives
 
 extension SystemState {
-    /// Returns the agent or supervisor who has this phone, spelled as in `DirectoryEntry.phones`.
+    /// Returns the person or AI agent that has this phone, spelled as in `DirectoryEntry.phones`.
     package func staff(withPhone phone: String) -> DirectoryEntry? {
         staffByPhone[TextKey(phone)].flatMap(principal)
     }
 
-    /// Returns the agent or supervisor whom a phone system means. It looks among the phones, then
+    /// Returns the person or AI agent that a phone system means. It looks among the phones, then
     /// the names, then the display names, ignoring letter case.
-    /// - Returns: nil if there is no such person, or if several have that name.
+    /// - Returns: nil if there is none, or if several have that name.
     package func staff(calledBy texts: [String]) -> DirectoryEntry? {
         let texts = texts.filter { !$0.isEmpty }.map { $0.lowercased() }
         if let found = texts.lazy.compactMap(staff(withPhone:)).first { return found }
         guard !texts.isEmpty else { return nil }
-        let people = owners.filter(\.role.isPerson)
+        let people = owners.filter { $0.id != .assistant }
         for spelling in [\DirectoryEntry.name, \.title] {
             let found = people.filter { texts.contains($0[keyPath: spelling].lowercased()) }
             if found.count == 1 { return found.first }
         }
         return nil
+    }
+
+    /// Returns the queue for the calls of an agent's own phone: the default queue if the agent
+    /// works in it, or else the first queue in which they do. Nil if there is none.
+    package func homeQueue(of id: PrincipalID) -> QueueFacts? {
+        guard let entry = principal(id) else { return nil }
+        let own = queues.filter { entry.teams.contains($0.team) || entry.queues.contains($0.id) }
+        let home = own.first { $0.id == settings.defaultQueue } ?? own.first
+        return home.flatMap { queueFacts($0.id) }
     }
 }

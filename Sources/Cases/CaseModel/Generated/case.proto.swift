@@ -1743,17 +1743,194 @@ package struct CallTitles: Hashable, Sendable, ProtoMessage {
 }
 
 /// The sum of one phone call's events. See `v1.PhoneCall`.
-package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage {
-    package var id: String
-    package var isOutbound: Bool
-    package var startedAt: Timestamp
-    package var answeredAt: Timestamp?
-    package var endedAt: Timestamp?
-    package var agent: PrincipalID?
-    package var answeringNumber: String
-    package var hasVoicemail: Bool
+package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var id: String
+        internal var isOutbound: Bool
+        internal var startedAt: Timestamp
+        internal var answeredAt: Timestamp?
+        internal var endedAt: Timestamp?
+        internal var agent: PrincipalID?
+        internal var answeringNumber: String
+        internal var hasVoicemail: Bool
+        internal var isTimedOut: Bool
+        internal var spokeAt: Timestamp?
+        internal var movedAt: Timestamp?
+        internal var isUnattended: Bool
+        internal var dialledNumbers: [String]
+        internal var leg: String
+        internal var formerLeg: String
+        internal var aiAgent: PrincipalID?
+
+        internal init(
+            id: String = "",
+            isOutbound: Bool = false,
+            startedAt: Timestamp,
+            answeredAt: Timestamp? = nil,
+            endedAt: Timestamp? = nil,
+            agent: PrincipalID? = nil,
+            answeringNumber: String = "",
+            hasVoicemail: Bool = false,
+            isTimedOut: Bool = false,
+            spokeAt: Timestamp? = nil,
+            movedAt: Timestamp? = nil,
+            isUnattended: Bool = false,
+            dialledNumbers: [String] = [],
+            leg: String = "",
+            formerLeg: String = "",
+            aiAgent: PrincipalID? = nil
+        ) {
+            self.id = id
+            self.isOutbound = isOutbound
+            self.startedAt = startedAt
+            self.answeredAt = answeredAt
+            self.endedAt = endedAt
+            self.agent = agent
+            self.answeringNumber = answeringNumber
+            self.hasVoicemail = hasVoicemail
+            self.isTimedOut = isTimedOut
+            self.spokeAt = spokeAt
+            self.movedAt = movedAt
+            self.isUnattended = isUnattended
+            self.dialledNumbers = dialledNumbers
+            self.leg = leg
+            self.formerLeg = formerLeg
+            self.aiAgent = aiAgent
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(366, self.aiAgent)
+            writer.plain(365, self.formerLeg)
+            writer.plain(364, self.leg)
+            writer.repeated(363, self.dialledNumbers)
+            writer.plain(362, self.isUnattended)
+            writer.optional(361, self.movedAt)
+            writer.optional(360, self.spokeAt)
+            writer.plain(9, self.isTimedOut)
+            writer.plain(8, self.hasVoicemail)
+            writer.plain(7, self.answeringNumber)
+            writer.optional(6, self.agent)
+            writer.optional(5, self.endedAt)
+            writer.optional(4, self.answeredAt)
+            writer.plain(3, self.startedAt)
+            writer.plain(2, self.isOutbound)
+            writer.plain(1, self.id)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.plain(1)
+            self.isOutbound = try reader.plain(2)
+            self.startedAt = try reader.plain(3)
+            self.answeredAt = try reader.optional(4)
+            self.endedAt = try reader.optional(5)
+            self.agent = try reader.optional(6)
+            self.answeringNumber = try reader.plain(7)
+            self.hasVoicemail = try reader.plain(8)
+            self.isTimedOut = try reader.plain(9)
+            self.spokeAt = try reader.optional(360)
+            self.movedAt = try reader.optional(361)
+            self.isUnattended = try reader.plain(362)
+            self.dialledNumbers = try reader.repeated(363)
+            self.leg = try reader.plain(364)
+            self.formerLeg = try reader.plain(365)
+            self.aiAgent = try reader.optional(366)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.id.hasSameBytes(as: right.id) else { return false }
+            guard left.isOutbound == right.isOutbound else { return false }
+            guard left.startedAt == right.startedAt else { return false }
+            guard left.answeredAt == right.answeredAt else { return false }
+            guard left.endedAt == right.endedAt else { return false }
+            guard left.agent == right.agent else { return false }
+            guard left.answeringNumber.hasSameBytes(as: right.answeringNumber) else { return false }
+            guard left.hasVoicemail == right.hasVoicemail else { return false }
+            guard left.isTimedOut == right.isTimedOut else { return false }
+            guard left.spokeAt == right.spokeAt else { return false }
+            guard left.movedAt == right.movedAt else { return false }
+            guard left.isUnattended == right.isUnattended else { return false }
+            guard left.dialledNumbers.hasSameBytes(as: right.dialledNumbers) else { return false }
+            guard left.leg.hasSameBytes(as: right.leg) else { return false }
+            guard left.formerLeg.hasSameBytes(as: right.formerLeg) else { return false }
+            guard left.aiAgent == right.aiAgent else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var id: String {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
+    package var isOutbound: Bool {
+        get { box.value.isOutbound }
+        _modify { Box.makeUnique(&box); yield &box.value.isOutbound }
+    }
+    package var startedAt: Timestamp {
+        get { box.value.startedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.startedAt }
+    }
+    package var answeredAt: Timestamp? {
+        get { box.value.answeredAt }
+        _modify { Box.makeUnique(&box); yield &box.value.answeredAt }
+    }
+    package var endedAt: Timestamp? {
+        get { box.value.endedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.endedAt }
+    }
+    package var agent: PrincipalID? {
+        get { box.value.agent }
+        _modify { Box.makeUnique(&box); yield &box.value.agent }
+    }
+    package var answeringNumber: String {
+        get { box.value.answeringNumber }
+        _modify { Box.makeUnique(&box); yield &box.value.answeringNumber }
+    }
+    package var hasVoicemail: Bool {
+        get { box.value.hasVoicemail }
+        _modify { Box.makeUnique(&box); yield &box.value.hasVoicemail }
+    }
     /// True if no hangup came in time. A first answer that comes later revives the call.
-    package var isTimedOut: Bool
+    package var isTimedOut: Bool {
+        get { box.value.isTimedOut }
+        _modify { Box.makeUnique(&box); yield &box.value.isTimedOut }
+    }
+    /// The time at which a person first spoke with the customer. An AI agent's answer does not count.
+    package var spokeAt: Timestamp? {
+        get { box.value.spokeAt }
+        _modify { Box.makeUnique(&box); yield &box.value.spokeAt }
+    }
+    /// The time of the latest answer or transfer. An older event that arrives later moves nothing.
+    package var movedAt: Timestamp? {
+        get { box.value.movedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.movedAt }
+    }
+    /// True if the call was answered, but no person has it: an AI agent does, or it waits in a queue.
+    package var isUnattended: Bool {
+        get { box.value.isUnattended }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnattended }
+    }
+    /// The numbers at which the call has rung, the latest last. At most `dialledNumbersMax`.
+    package var dialledNumbers: [String] {
+        get { box.value.dialledNumbers }
+        _modify { Box.makeUnique(&box); yield &box.value.dialledNumbers }
+    }
+    /// The leg of the latest answer or transfer. See `CallReport.leg`.
+    package var leg: String {
+        get { box.value.leg }
+        _modify { Box.makeUnique(&box); yield &box.value.leg }
+    }
+    /// The leg before `leg`. Its hangup does not end the call.
+    package var formerLeg: String {
+        get { box.value.formerLeg }
+        _modify { Box.makeUnique(&box); yield &box.value.formerLeg }
+    }
+    /// The AI agent that has answered the call, also if the call has gone on to a person.
+    package var aiAgent: PrincipalID? {
+        get { box.value.aiAgent }
+        _modify { Box.makeUnique(&box); yield &box.value.aiAgent }
+    }
 
     package init(
         id: String = "",
@@ -1764,55 +1941,23 @@ package struct PhoneCallRecord: Hashable, Sendable, ProtoMessage {
         agent: PrincipalID? = nil,
         answeringNumber: String = "",
         hasVoicemail: Bool = false,
-        isTimedOut: Bool = false
+        isTimedOut: Bool = false,
+        spokeAt: Timestamp? = nil,
+        movedAt: Timestamp? = nil,
+        isUnattended: Bool = false,
+        dialledNumbers: [String] = [],
+        leg: String = "",
+        formerLeg: String = "",
+        aiAgent: PrincipalID? = nil
     ) {
-        self.id = id
-        self.isOutbound = isOutbound
-        self.startedAt = startedAt
-        self.answeredAt = answeredAt
-        self.endedAt = endedAt
-        self.agent = agent
-        self.answeringNumber = answeringNumber
-        self.hasVoicemail = hasVoicemail
-        self.isTimedOut = isTimedOut
+        box = Box(Fields(id: id, isOutbound: isOutbound, startedAt: startedAt, answeredAt: answeredAt, endedAt: endedAt, agent: agent, answeringNumber: answeringNumber, hasVoicemail: hasVoicemail, isTimedOut: isTimedOut, spokeAt: spokeAt, movedAt: movedAt, isUnattended: isUnattended, dialledNumbers: dialledNumbers, leg: leg, formerLeg: formerLeg, aiAgent: aiAgent))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(9, self.isTimedOut)
-        writer.plain(8, self.hasVoicemail)
-        writer.plain(7, self.answeringNumber)
-        writer.optional(6, self.agent)
-        writer.optional(5, self.endedAt)
-        writer.optional(4, self.answeredAt)
-        writer.plain(3, self.startedAt)
-        writer.plain(2, self.isOutbound)
-        writer.plain(1, self.id)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
-        self.isOutbound = try reader.plain(2)
-        self.startedAt = try reader.plain(3)
-        self.answeredAt = try reader.optional(4)
-        self.endedAt = try reader.optional(5)
-        self.agent = try reader.optional(6)
-        self.answeringNumber = try reader.plain(7)
-        self.hasVoicemail = try reader.plain(8)
-        self.isTimedOut = try reader.plain(9)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.id.hasSameBytes(as: right.id) else { return false }
-        guard left.isOutbound == right.isOutbound else { return false }
-        guard left.startedAt == right.startedAt else { return false }
-        guard left.answeredAt == right.answeredAt else { return false }
-        guard left.endedAt == right.endedAt else { return false }
-        guard left.agent == right.agent else { return false }
-        guard left.answeringNumber.hasSameBytes(as: right.answeringNumber) else { return false }
-        guard left.hasVoicemail == right.hasVoicemail else { return false }
-        guard left.isTimedOut == right.isTimedOut else { return false }
-        return true
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// A link to another case.

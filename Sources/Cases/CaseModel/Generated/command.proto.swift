@@ -1864,6 +1864,10 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var agent: AgentFacts?
         internal var caller: Caller?
         internal var interaction: Interaction?
+        internal var dialledNumber: String
+        internal var queue: QueueFacts?
+        internal var leg: String
+        internal var endedAt: Timestamp?
 
         internal init(
             id: String = "",
@@ -1873,7 +1877,11 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
             answeringNumber: String = "",
             agent: AgentFacts? = nil,
             caller: Caller? = nil,
-            interaction: Interaction? = nil
+            interaction: Interaction? = nil,
+            dialledNumber: String = "",
+            queue: QueueFacts? = nil,
+            leg: String = "",
+            endedAt: Timestamp? = nil
         ) {
             self.id = id
             self.event = event
@@ -1883,9 +1891,17 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.agent = agent
             self.caller = caller
             self.interaction = interaction
+            self.dialledNumber = dialledNumber
+            self.queue = queue
+            self.leg = leg
+            self.endedAt = endedAt
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(363, self.endedAt)
+            writer.plain(362, self.leg)
+            writer.optional(361, self.queue)
+            writer.plain(360, self.dialledNumber)
             writer.optional(8, self.interaction)
             writer.optional(7, self.caller)
             writer.optional(6, self.agent)
@@ -1905,6 +1921,10 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.agent = try reader.optional(6)
             self.caller = try reader.optional(7)
             self.interaction = try reader.optional(8)
+            self.dialledNumber = try reader.plain(360)
+            self.queue = try reader.optional(361)
+            self.leg = try reader.plain(362)
+            self.endedAt = try reader.optional(363)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1916,6 +1936,10 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.agent == right.agent else { return false }
             guard left.caller == right.caller else { return false }
             guard left.interaction == right.interaction else { return false }
+            guard left.dialledNumber.hasSameBytes(as: right.dialledNumber) else { return false }
+            guard left.queue == right.queue else { return false }
+            guard left.leg.hasSameBytes(as: right.leg) else { return false }
+            guard left.endedAt == right.endedAt else { return false }
             return true
         }
     }
@@ -1945,12 +1969,12 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.answeringNumber }
         _modify { Box.makeUnique(&box); yield &box.value.answeringNumber }
     }
-    /// The agent or supervisor at that number.
+    /// The agent, supervisor or AI agent at that number.
     package var agent: AgentFacts? {
         get { box.value.agent }
         _modify { Box.makeUnique(&box); yield &box.value.agent }
     }
-    /// The customer's side of an incoming call.
+    /// The customer's side of the call.
     package var caller: Caller? {
         get { box.value.caller }
         _modify { Box.makeUnique(&box); yield &box.value.caller }
@@ -1959,6 +1983,26 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var interaction: Interaction? {
         get { box.value.interaction }
         _modify { Box.makeUnique(&box); yield &box.value.interaction }
+    }
+    /// The number at which the call rings, if the event names one.
+    package var dialledNumber: String {
+        get { box.value.dialledNumber }
+        _modify { Box.makeUnique(&box); yield &box.value.dialledNumber }
+    }
+    /// Set if the event transfers the call to this queue's number, or to an agent of its team.
+    package var queue: QueueFacts? {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
+    /// The phone system's ID of this part of the call. Some systems begin a leg at each transfer.
+    package var leg: String {
+        get { box.value.leg }
+        _modify { Box.makeUnique(&box); yield &box.value.leg }
+    }
+    /// The end of the call, if the report stands for the record of a whole call.
+    package var endedAt: Timestamp? {
+        get { box.value.endedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.endedAt }
     }
 
     package init(
@@ -1969,9 +2013,13 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         answeringNumber: String = "",
         agent: AgentFacts? = nil,
         caller: Caller? = nil,
-        interaction: Interaction? = nil
+        interaction: Interaction? = nil,
+        dialledNumber: String = "",
+        queue: QueueFacts? = nil,
+        leg: String = "",
+        endedAt: Timestamp? = nil
     ) {
-        box = Box(Fields(id: id, event: event, at: at, isOutbound: isOutbound, answeringNumber: answeringNumber, agent: agent, caller: caller, interaction: interaction))
+        box = Box(Fields(id: id, event: event, at: at, isOutbound: isOutbound, answeringNumber: answeringNumber, agent: agent, caller: caller, interaction: interaction, dialledNumber: dialledNumber, queue: queue, leg: leg, endedAt: endedAt))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1981,7 +2029,7 @@ package struct CallReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
-/// The customer of an incoming phone call.
+/// The customer of a phone call.
 package struct Caller: Hashable, Sendable, ProtoMessage {
     package var requester: Requester
     package var titles: CallTitles

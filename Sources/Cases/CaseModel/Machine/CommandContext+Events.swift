@@ -257,7 +257,7 @@ extension CommandContext {
         entering status: CaseStatus
     ) -> [CaseEvent] {
         let after: (id: PrincipalID, role: Role)?
-        if let agent = command.action.agent, status.hasOwner {
+        if let agent = namedOwner, status.hasOwner {
             after = (agent.id, agent.role)
         } else if command.action == .takeBack {
             guard status.hasOwner, let move = record.moved, let owner = move.owner,

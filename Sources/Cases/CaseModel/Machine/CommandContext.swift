@@ -30,6 +30,7 @@ struct CommandContext {
         case .agentAnswered: hasAgentAnswered
         case .callerWaits: isCallerWaiting
         case .callChangesQueue: callChangesQueue
+        case .answeredItsCall: hasAnsweredItsCall
         case .sourceAwaitsReply: sourceAwaitsReply
         case .aiAgentOwns: record.ownerRole == .aiAgent
         }
@@ -251,7 +252,8 @@ extension CaseAction {
     var agent: AgentFacts? {
         switch self {
         case .assign(let agent, _), .transferToAgent(let agent, _), .reassign(let agent, _): agent
-        case .reportCall(let report): report.event == .answer ? report.agent : nil
+        case .reportCall(let report):
+            report.event == .answer || report.isOutbound ? report.agent : nil
         case .create(let new):
             new.call.flatMap { CaseAction.reportCall($0).agent } ?? new.formerOwner
         default: nil

@@ -162,10 +162,13 @@ enum ContentCheck {
     private static func call(_ report: CallReport) throws(CaseRefusal) {
         if report.event != .timeout { try name(report.id, "call.id") }
         try size(report.answeringNumber, "call.answeringNumber", CaseLimits.nameBytesMax)
+        try size(report.dialledNumber, "call.dialledNumber", CaseLimits.nameBytesMax)
+        try size(report.leg, "call.leg", CaseLimits.nameBytesMax)
+        if let target = report.queue { try queue(target) }
         if let agent = report.agent {
             try name(agent.id.rawValue, "agent")
-            guard agent.role.isPerson else {
-                throw .unsuitableAgent(id: agent.id, reason: "neither an agent nor a supervisor")
+            guard agent.role.isStaff else {
+                throw .unsuitableAgent(id: agent.id, reason: "can't own cases")
             }
         }
         if let interaction = report.interaction { try contact(interaction) }

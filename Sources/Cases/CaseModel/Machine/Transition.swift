@@ -67,12 +67,16 @@ package struct Transition: Hashable, Sendable {
         case answerIsMissing
         /// The case's owner is an AI agent.
         case aiAgentOwns
-        /// An agent of the directory has answered a phone call, and is not yet working on the case.
+        /// An agent answers a phone call or its transfer, or makes the call that begins the case. A
+        /// first answer takes no accepted case from a teammate, and an AI agent's only a new one.
         case agentAnswered
-        /// The event makes an incoming phone call a missed one, or brings its voicemail.
+        /// The customer's phone call is answered or missed, or leaves a voicemail.
         case callerWaits
-        /// The event names the dialled number at last, and that number is another queue's.
+        /// A phone call is transferred to a queue. Or the event names the dialled number of an
+        /// offered case at last, and that number is another queue's.
         case callChangesQueue
+        /// The actor is an AI agent that has answered a phone call of the case.
+        case answeredItsCall
         /// The customer of the case that is merged into this one waits for a reply.
         case sourceAwaitsReply
     }

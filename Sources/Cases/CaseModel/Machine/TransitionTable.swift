@@ -136,13 +136,15 @@ extension CaseMachine {
         Row([.parked, .pending, .resolved], .holdReply, by: .system, to: .work, guards: [.due]),
     ]
 
-    /// Transitions for the events of a phone call. The agent who answers owns the case, even above
-    /// their case limit. An event that comes after the end of the case is only recorded.
+    /// Transitions for the events of a phone call. The case follows the call, even above an agent's
+    /// case limit. An event that comes after the end of the case is only recorded.
     private static let calls: [Transition] = [
         Row(live, .reportCall, by: .intake, to: .status(.open), when: .agentAnswered),
-        Row([.assigned], .reportCall, by: .intake, to: .status(.new), when: .callChangesQueue),
+        Row(inProgress, .reportCall, by: .intake, to: .status(.new), when: .callChangesQueue),
         Row([.parked, .pending, .resolved], .reportCall, by: [.intake, .system], to: .work, when: .callerWaits),
         Row(beforeClosed + ended, .reportCall, by: [.intake, .system], to: .same),
+        // People have the case already, so they only get the summary.
+        Row([.escalated] + inProgress + [.resolved], .escalate, by: .aiAgent, to: .same, when: .answeredItsCall, guards: [.carries(.summary)]),
     ]
 
     /// Transitions that record whether a mail reached the customer. If a reply was not delivered,

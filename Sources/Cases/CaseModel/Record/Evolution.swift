@@ -72,6 +72,7 @@ extension CaseRecord {
             // An agent who creates a case as its owner is already talking to the customer, so the
             // customer is not waiting.
             waitsSince = new.asOwner ? nil : new.firstMessage.arrival(before: at) ?? at
+            if beganWithOutgoingCall { waitsSince = nil }
             workedOnSince = new.firstMessage.arrival(before: at)
             // The first message counts as the customer's, even if staff typed it on their behalf.
             // Its author is then left empty. A colleague's email to the customer names its author.

@@ -79,11 +79,12 @@ package struct CallEvent: Sendable {
     func record(receivedAt: Date) throws -> [UInt8] {
         // On an incoming call that still rings, `user[]` lists everybody whose phone rings.
         let knowsAgent = name == "answer" || direction == "outbound"
-        let record = [
+        let record: [String: String] = [
             "callID": callID, "event": name, "direction": direction ?? "",
             "at": receivedAt.formatted(Date.ISO8601FormatStyle(includingFractionalSeconds: true)),
             "callerNumber": from, "dialledNumber": to, "callerName": self["callerName"],
             "answeringNumber": self["answeringNumber"], "cause": self["cause"],
+            "legID": self["callId"],
             "agent": knowsAgent ? first("user", "user[]") : "",
             "fileName": Self.cut(voicemail?.fileName ?? ""),
             "mediaType": Self.cut(voicemail?.mediaType ?? ""),

@@ -20,6 +20,8 @@ final class CallRelay: Sendable {
     private static let shutdownTimeout = Duration.seconds(2)
     private static let trustedTokensMax = 64
 
+    private typealias Outcome = Result<SubmitResponse, CaseClientError>
+
     /// The waiting events of one kind of sender.
     private struct Backlog {
         var count = 0
@@ -62,18 +64,19 @@ final class CallRelay: Sendable {
     }
 
     /// Queues an event, and waits until the cluster has stored it or `deadline` has passed.
+    /// - Returns: nil if the event still waits.
     /// - Throws: the cluster's refusal, if it comes in time, or 503 if too many events wait.
     func send(
         _ event: CallEvent,
         token: String,
         at now: Date,
         waitingUntil deadline: ContinuousClock.Instant
-    ) async throws {
+    ) async throws -> SubmitResponse? {
         let record = try event.record(receivedAt: now)
         let voicemail = event.voicemail.map { Array($0.content.readableBytesView) } ?? []
         let (isTrusted, line) = (trusts(token), log.add(event, at: now, .waiting))
         let lane = Int(event.customerKey.hashValue.magnitude % UInt(Self.lanes))
-        let (refusals, done) = AsyncStream.makeStream(of: CaseClientError.self)
+        let (outcomes, done) = AsyncStream.makeStream(of: Outcome.self)
         let isQueued = state.withLock { state in
             guard var backlog = state.backlogs[isTrusted], backlog.count < Self.waitingMax,
                 backlog.bytes + voicemail.count <= Self.waitingBytesMax
@@ -82,8 +85,8 @@ final class CallRelay: Sendable {
             backlog.bytes += voicemail.count
             backlog.tails[lane] = Task { [previous = backlog.tails[lane]] in
                 await previous?.value
-                if let refusal = await deliver(record, voicemail, token, line) {
-                    done.yield(refusal)
+                if let outcome = await deliver(record, voicemail, token, line) {
+                    done.yield(outcome)
                 }
                 done.finish()
                 self.state.withLock {
@@ -104,17 +107,18 @@ final class CallRelay: Sendable {
             done.finish()
         }
         defer { timer.cancel() }
-        for await refusal in refusals { throw refusal }
+        for await outcome in outcomes { return try outcome.get() }
+        return nil
     }
 
-    /// Submits a record until the cluster has stored or refused it. Returns the refusal. Repeating
-    /// is safe, because a repeated event changes nothing.
+    /// Submits a record until the cluster has stored or refused it. Returns nil at shutdown.
+    /// Repeating is safe, because a repeated event changes nothing.
     private func deliver(
         _ record: [UInt8],
         _ voicemail: [UInt8],
         _ token: String,
         _ line: Int
-    ) async -> CaseClientError? {
+    ) async -> Outcome? {
         while !state.withLock({ $0.isStopped }) {
             do throws(CaseClientError) {
                 let response = try await client.intake.submit(
@@ -123,7 +127,7 @@ final class CallRelay: Sendable {
                     options: CaseCallOptions(token: token)
                 )
                 log.settle(line, as: response.caseID.map { .filed($0) } ?? .ignored)
-                return nil
+                return .success(response)
             } catch {
                 guard error.mayPass else {
                     log.settle(line, as: .refused(error.message))
@@ -133,7 +137,7 @@ final class CallRelay: Sendable {
                             metadata: ["reason": "\(error.kindName)"]
                         )
                     }
-                    return error
+                    return .failure(error)
                 }
             }
             // Nothing cancels this task, so the sleep does not throw.

@@ -12,6 +12,8 @@ extension ChannelRoutes {
     private static let callTimeout = Duration.milliseconds(250)
     /// No caller waits on the line while a voicemail's token is checked.
     private static let voicemailTimeout = Duration.seconds(5)
+    /// The wait of a program that asks for the call's case with `?wait`. It outlasts a failover.
+    private static let caseTimeout = Duration.seconds(10)
     private static let tokenBytesMax = 200
 
     package var callLog: CallLog { calls.log }
@@ -28,14 +30,17 @@ extension ChannelRoutes {
     }
 
     private func receiveCall(_ request: Request, token: String) async throws -> Response {
+        let parameters = request.uri.query?.split(separator: "&") ?? []
+        let options = parameters.map { String($0.prefix { $0 != "=" }) }
+        let id: CaseID?
         do {
-            try await relay(request, token)
+            id = try await relay(request, token, waits: options.contains("wait"))
         } catch let error as CaseClientError {
             throw refusal(error, of: token)
         }
-        guard request.uri.query?.split(separator: "&").contains(where: Self.isSipgate) == true
-        else {
-            return Self.response("{}", "application/json")
+        guard options.contains("sipgate") else {
+            let json: String = id.map { #"{"caseId":"\#($0)"}"# } ?? "{}"
+            return Self.response(json, "application/json")
         }
         // sipgate sends only newCall, unless the response asks for the later events.
         let url = "\(origin(of: request))/calls/\(token)?sipgate"
@@ -44,7 +49,8 @@ extension ChannelRoutes {
         return Self.response(xml.text, "application/xml")
     }
 
-    private func relay(_ request: Request, _ token: String) async throws {
+    /// Returns the event's case, if it has one and the sender `waits` for it.
+    private func relay(_ request: Request, _ token: String, waits: Bool) async throws -> CaseID? {
         let (receivedAt, start) = (now(), ContinuousClock.now)
         let type = request.headers[.contentType] ?? ""
         let length = request.headers[.contentLength].flatMap { Int($0) }
@@ -75,10 +81,18 @@ extension ChannelRoutes {
         }
         guard !event.isIgnored else {
             calls.log.add(event, at: receivedAt, .ignored)
-            return
+            return nil
         }
-        let deadline = (mayBeLarge ? .now : start) + Self.callTimeout
-        try await calls.send(event, token: token, at: receivedAt, waitingUntil: deadline)
+        // An unchecked token may be a stranger's, who must not hold a connection.
+        let timeout = waits && calls.trusts(token) ? Self.caseTimeout : Self.callTimeout
+        let deadline = (mayBeLarge ? .now : start) + timeout
+        let stored =
+            try await calls.send(event, token: token, at: receivedAt, waitingUntil: deadline)
+        guard waits else { return nil }
+        guard let stored else {
+            throw HTTPError(.serviceUnavailable, message: "the event is not stored yet: try again")
+        }
+        return stored.caseID
     }
 
     /// Asks the cluster whose token this is. Returns also if the cluster can't tell in time: the
@@ -146,10 +160,6 @@ extension ChannelRoutes {
         let scheme =
             forwarded("X-Forwarded-Proto") ?? "\(isLocal ? HTTP1Connection.scheme : .https)"
         return "\(scheme)://\(host)"
-    }
-
-    private static func isSipgate(_ parameter: Substring) -> Bool {
-        parameter.prefix { $0 != "=" } == "sipgate"
     }
 
     private static func response(_ text: String, _ type: String) -> Response {

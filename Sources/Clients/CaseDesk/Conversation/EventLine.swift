@@ -49,7 +49,7 @@ struct EventLine {
         case (.assignment, _) where ["take-back", "escalate"].contains(transition?.action): nil
         case (.assignment, "owner") where !entry.to.isEmpty: assignment
         case (.assignment, "queue"):
-            isAutomatic
+            isAutomatic || entry.role == .intake
                 ? t.markup("Transferred to \(log.queues.title(of: entry.to))")
                 : t.markup("Transferred to \(log.queues.title(of: entry.to)) by \(actor)")
         case (.delivery, "emailed"): t.markup("Unseen replies emailed to \(entry.to)")

@@ -54,7 +54,10 @@ struct CaseRow {
             } else {
                 "\(who)\(record.preview)"
             }
-        let isWaiting = last.customers || isOthers || isBack || record.needsCallBack
+        // A caller without a number can't be called back, but may have left a voicemail.
+        let hasVoicemail = record.call?.hasVoicemail == true && record.firstResponseAtMs == 0
+        let isWaiting =
+            last.customers || isOthers || isBack || record.needsCallBack || hasVoicemail
         let mark: HTML = isOpen ? #" aria-current="true""# : .nothing
         let hasEnded = [.resolved, .closed, .archived].contains(record.status)
         let state: HTML =

@@ -27,7 +27,8 @@ extension Ring {
                     count: count
                 )
             return Ring(record: record, title: title, detail: number, buttons: [open] + profile)
-        case .answered where isOwn:
+        // A colleague may have answered the call of an agent's case, or the other way round.
+        case .answered where call.agent == me.name || isOwn && call.agent.isEmpty:
             var ring = Ring(record: record, title: t("On a call with \(name)"), detail: number)
             ring.buttons = [open] + profile
             ring.opensOnce = call.agent == me.name ? call.id : nil

@@ -22,6 +22,15 @@ import Testing
         #expect(CallParty(text, countryCode: "46") == expected)
     }
 
+    @Test(arguments: [
+        "anonymous", "Unknown Caller", "0", "0000000000", "266696687", "+266696687", "7378742833",
+        "+4670123", "+46000000000", "+10000000000", "201", "sip:asterisk@pbx",
+    ])
+    func numberThatIsNotValidIdentifiesNobody(text: String) throws {
+        let call = try #require(try parse(#""event": "hangup", "callerNumber": "\#(text)""#))
+        #expect(call.contact.sender.address == ContactAddress(kind: .visitor, value: "call:1"))
+    }
+
     @Test func recordWithoutAnEventDescribesAWholeCall() throws {
         #expect(try CallEventParser.parse(Array(RecordSamples.call.utf8)) == nil)
     }

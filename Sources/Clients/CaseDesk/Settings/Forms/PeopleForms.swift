@@ -173,8 +173,8 @@ extension Principal {
     /// The form hides the fields that don't go with the chosen role, and the cluster refuses them.
     fileprivate mutating func dropValuesOfOtherRoles() {
         if role?.hasTeams != true { (teams, admin) = ([], false) }
-        if role?.mayOwn != true { (skills, maximum) = ([], 0) }
-        if role != .agent, role != .supervisor { (phones, emailNotifications) = ([], false) }
+        if role?.mayOwn != true { (skills, maximum, phones) = ([], 0, []) }
+        if role != .agent, role != .supervisor { emailNotifications = false }
         if role != .aiAgent { queues = [] }
     }
 }

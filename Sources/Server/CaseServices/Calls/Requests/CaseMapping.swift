@@ -37,7 +37,7 @@ extension Case {
         }
         if let calls = record.calls {
             call = calls.current.map { PhoneCall(showing: $0) }
-            (callCount, needsCallBack) = (calls.count, calls.needsCallBack)
+            (callCount, needsCallBack) = (calls.count, record.needsCallBack)
         }
         turn = UInt32(record.turn)
         helpCalls = record.openAlerts.map { SupervisorAlert($0) }

@@ -2,6 +2,7 @@ import CaseAPI
 import CaseCoordinator
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import CaseStore
 import Mail
 import Primitives
@@ -14,27 +15,22 @@ import Translations
 /// and the first case that is recorded there stays. A creation records its case atomically, so the
 /// loser of a race leaves no second case.
 struct CallJob: Sendable {
-    /// The number of a caller's cases that each shard returns, live ones first.
-    private static let casesMax = 20
-
     let call: ReportedCall
-    /// The job of the event's contact. It supplies the keys, the actor and the queue.
+    /// The job of the event's contact. It supplies the keys and the actor.
     let job: IntakeJob
+    /// The time of the event.
+    let at: Timestamp
 
-    private var context: ServiceContext { job.context }
-    private var state: SystemState { context.system.machine.state }
+    var context: ServiceContext { job.context }
+    var state: SystemState { context.system.machine.state }
 
     func run() async throws -> SubmitResponse {
         if let id = try await claimedCase() { return try await report(on: id) }
         guard !isInternal else { return ignored }
         let cases = try await customersCases()
-        if let waiting = cases.first(where: isJoined(byCall:)) {
-            return try await report(on: try await claim(for: waiting.id))
+        if let joined = try await joinedCase(among: cases) {
+            return try await report(on: try await claim(for: joined))
         }
-        if let target = try await mergeTarget(among: cases) {
-            return try await report(on: try await claim(for: target))
-        }
-        guard call.direction == .inbound else { return ignored }
         if let response = try await create(caller(among: cases)) { return response }
         guard let id = try await claimedCase() else {
             // A record of the whole call has the claim, and is still on its way to its case.
@@ -43,69 +39,32 @@ struct CallJob: Sendable {
         return try await report(on: id)
     }
 
+    /// Reports a whole call to the case that has got its record, unless the record says no more
+    /// than that a customer waits in a case of their own. `isContinued` is true for a later record.
+    func follow(_ response: SubmitResponse, isContinued: Bool) async throws -> SubmitResponse {
+        guard let id = response.caseID, let shard = context.shard(of: id),
+            let record = try await job.read(id)
+        else { return response }
+        var report = report(from: nil)
+        report.interaction = nil
+        if isContinued { report.queue = transferQueue(on: record) }
+        let isOwnCase = record.channelInfo.contains(NamedValue("startedAt", at.description))
+        let hasJoined = !isOwnCase && (!isContinued || response.duplicate)
+        let isNews = record.calls?[call.id] == nil && (hasJoined || call.direction == .outbound)
+        guard isNews || report.agent != nil || report.queue != nil else { return response }
+        _ = try await propose(report, on: id, to: shard)
+        var latest = response
+        latest.status = try await job.read(id)?.status
+        return latest
+    }
+
     private var ignored: SubmitResponse {
         .with { ($0.outcome, $0.externalKey) = (.ignored, job.key) }
     }
 
-    // MARK: Which case
+    // MARK: The claim
 
-    /// True if both ends of the call are colleagues. A teammate who tries a queue's number is not.
-    private var isInternal: Bool {
-        func isInside(_ party: CallParty) -> Bool {
-            if case .inner = party { return true }
-            return state.staff(calledBy: [party.text]) != nil
-        }
-        let queues = state.allQueueFacts(forRecipients: [call.dialled.text], channel: .call)
-        return call.direction == .internal
-            || call.direction == .inbound && queues.isEmpty && isInside(call.caller)
-                && isInside(call.dialled)
-    }
-
-    /// Whether the case waits for a call back that this call repeats or makes. A call to another
-    /// team's number is about something else.
-    private func isJoined(byCall record: CaseRecord) -> Bool {
-        record.status.isLive && isRepeated(on: record)
-    }
-
-    /// Returns the live case that has taken over a call back from a merged case.
-    private func mergeTarget(among cases: [CaseRecord]) async throws -> CaseID? {
-        for source in cases where source.mergedInto != nil && isRepeated(on: source) {
-            guard let target = try await context.mergeTargets(of: source).last,
-                target.status.isLive
-            else { continue }
-            let spokeAt = target.calls?.recent.compactMap(\.answeredAt).max() ?? .zero
-            if spokeAt < source.calls?.current?.startedAt ?? .zero { return target.id }
-        }
-        return nil
-    }
-
-    private func isRepeated(on record: CaseRecord) -> Bool {
-        guard record.calls?.needsCallBack == true else { return false }
-        return call.direction == .outbound || record.team == job.queue.team
-            || record.channelInfo.contains(NamedValue("to", call.dialled.text))
-    }
-
-    private var principal: PrincipalID {
-        if case .name = call.customer { return .unverified(job.contact.sender.address.value) }
-        return job.senderActor.id
-    }
-
-    /// Returns the customer's latest cases, newest first.
-    private func customersCases() async throws -> [CaseRecord] {
-        guard call.customer != .withheld else { return [] }
-        var query = CaseQuery(scope: nil)
-        query.requesters = [principal] + job.senderActor.aliases
-        return try await list(query)
-    }
-
-    private func list(_ query: CaseQuery) async throws -> [CaseRecord] {
-        var query = query
-        (query.sort, query.limit) = (.liveFirst, Self.casesMax)
-        return try await context.queryAll(ListCases(query)).flatMap(\.records)
-            .sorted { ($0.createdAt, $0.id) > ($1.createdAt, $1.id) }
-    }
-
-    private func claimedCase() async throws -> CaseID? {
+    func claimedCase() async throws -> CaseID? {
         try await context.query(ReadClaim(key: job.key, channel: job.channel), of: job.home)
     }
 
@@ -124,26 +83,29 @@ struct CallJob: Sendable {
 
     // MARK: The caller
 
-    /// Describes the caller. `cases` are the customer's, newest first.
+    /// Describes the customer. `cases` are theirs, newest first.
     private func caller(among cases: [CaseRecord]) async throws -> Caller {
         let t = state.settings.language(preferring: nil)
-        let address = job.contact.sender.address
+        let (principal, phone) = (job.senderActor.id, call.customer.validNumber ?? "")
+        let isOutbound = call.direction == .outbound
         let known = context.directory.details(of: principal)
-        let names = [
+        let names: [String] = [
             await job.profileName(),
-            known.name.isEmpty ? try await name(among: cases) : known.name, call.callerName,
-            call.caller.text,
+            known.name.isEmpty ? try await name(among: cases) : known.name,
+            isOutbound ? "" : call.callerName, call.customer.text,
         ]
         let name = names.first { !$0.isEmpty } ?? t("Withheld number")
+        let plain: String = isOutbound ? t("Call to \(name)") : t("Call from \(name)")
+        let missed: String = phone.isEmpty ? t("Missed call: \(name)") : t("Call back: \(name)")
         return Caller(
             requester: Requester(
                 principal: principal,
                 name: name,
                 address: known.address,
-                phone: address.kind == .phone ? address.value : ""
+                phone: phone
             ),
-            titles: CallTitles(plain: t("Call from \(name)"), callBack: t("Call back: \(name)")),
-            queue: job.queue,
+            titles: CallTitles(plain: plain, callBack: missed),
+            queue: queue,
             channelInfo: job.contact.recipients.map { NamedValue("to", $0.value) }
                 + [NamedValue("direction", call.direction.rawValue)],
             isMissing: call.isBare
@@ -152,38 +114,47 @@ struct CallJob: Sendable {
 
     /// Returns the name on the number's latest case that has one, or an empty string.
     private func name(among cases: [CaseRecord]) async throws -> String {
+        guard let number = call.customer.validNumber else { return "" }
         func name(_ cases: [CaseRecord]) -> String? {
-            cases.map(\.requester.name).first { !$0.isEmpty && $0 != call.caller.text }
+            cases.filter { !$0.isUnverified }.map(\.requester).first {
+                $0.phone == number && !$0.name.isEmpty && $0.name != number
+            }?.name
         }
         if let found = name(cases) { return found }
-        guard case .number(let number) = call.caller else { return "" }
         // The number may stand on a case that began as an email. Only a search finds that.
-        var query = CaseQuery(scope: nil)
+        var query = Self.latestCases
         query.words = CaseWords(number)
-        return name(try await list(query).filter { $0.requester.phone == number }) ?? ""
+        return name(Self.newestFirst(try await context.queryAll(ListCases(query)))) ?? ""
     }
 
     // MARK: Commands
 
-    /// The event's idempotency scope. A second answer counts only from another phone, and a second
-    /// voicemail only with other bytes.
+    /// The event's idempotency scope. A transfer repeats events with another number or leg, and a
+    /// second voicemail has other bytes. The case itself tells a repeated answer from a transfer.
     var scope: IdempotencyScope {
-        let party = call.event == .answer ? call.staffSide : []
-        let files = job.contact.attachments.map(\.digest.description)
-        let key = ([job.key, call.event.label] + party + files).joined(separator: " ")
-        return job.scope(ShardCommand.digest(ofName: key), "/\(IntakeService.name)/CallEvent")
+        var parts: [String] = [job.key, call.event.label, call.leg]
+        switch call.event {
+        case .newCall: parts.append(call.dialled.text)
+        case .answer: parts += call.staffSide + [call.dialled.text, at.description]
+        default: parts += job.contact.attachments.map(\.digest.description)
+        }
+        let key = ShardCommand.digest(ofName: parts.joined(separator: " "))
+        return job.scope(key, "/\(IntakeService.name)/CallEvent")
     }
 
     private func report(from caller: Caller?) -> CallReport {
         CallReport(
             id: call.id,
             event: call.event,
-            at: job.contact.sentAt ?? context.clock.now(),
+            at: at,
             isOutbound: call.direction == .outbound,
             answeringNumber: call.staffSide.first ?? "",
-            agent: state.staff(calledBy: call.staffSide).flatMap { state.agentFacts($0.id) },
+            agent: agent,
             caller: caller,
-            interaction: job.contact.interaction(raw: job.raw, beside: "")
+            interaction: job.contact.interaction(raw: job.raw, beside: ""),
+            dialledNumber: ringingNumber.text,
+            leg: call.leg,
+            endedAt: call.endedAt
         )
     }
 
@@ -201,7 +172,8 @@ struct CallJob: Sendable {
             firstMessage: CaseMessage(text: "", interaction: beginning),
             queue: caller.queue
         )
-        await context.runTriggers(on: &new, keeping: job.isRoutedByAddress ? [] : .queue)
+        let isRouted = job.isRoutedByAddress && call.direction != .outbound
+        await context.runTriggers(on: &new, keeping: isRouted ? [] : .queue)
         // The event would otherwise take the case back to the dialled number's queue.
         report.caller?.queue = new.queue
         new.call = report
@@ -231,12 +203,25 @@ struct CallJob: Sendable {
         }
         let needsCaller = record.calls?.awaitsCaller == true && !call.isBare
         let caller = needsCaller ? try await caller(among: try await customersCases()) : nil
-        let action = CaseAction.reportCall(report(from: caller))
-        let command = context.command(job.intakeActor, target: id, action: action)
+        var event = report(from: caller)
+        if record.calls?[call.id] != nil { event.queue = transferQueue(on: record) }
+        let isNew = try await propose(event, on: id, to: shard)
+        var answer = try await respond(id, .attached, after: record.calls?[call.id]?.agent)
+        answer.duplicate = !isNew
+        return answer
+    }
+
+    /// Returns false if the case has the event already.
+    private func propose(
+        _ report: CallReport,
+        on id: CaseID,
+        to shard: GroupRoute<ShardMachine>
+    ) async throws -> Bool {
+        let command = context.command(job.intakeActor, target: id, action: .reportCall(report))
         switch try await job.propose(command, as: { .onCase($0, scope) }, to: shard) {
         // A deleted case takes no events, and the rest of its call must not make a new one.
-        case .success, .failure(.wrongStatus):
-            return try await respond(id, .attached, after: record.calls?[call.id]?.agent)
+        case .success, .failure(.wrongStatus): return true
+        case .failure(.alreadyDone): return false
         case .failure(let refusal): throw WireError(refusal)
         }
     }
@@ -248,14 +233,11 @@ struct CallJob: Sendable {
         after former: PrincipalID? = nil
     ) async throws -> SubmitResponse {
         guard let record = try await job.read(id) else { throw WireError.notFound }
-        let now = context.clock.now()
-        if let known = record.calls?[call.id],
-            (job.contact.sentAt ?? now) + PresenceLog.contactTime > now
-        {
-            if let former, former != known.agent {
+        if let known = record.calls?[call.id], at + PresenceLog.contactTime > context.clock.now() {
+            if let former, former != known.agent, former != known.aiAgent {
                 context.presence.talked(former, in: job.key, hasEnded: true)
             }
-            if let agent = known.agent {
+            if let agent = known.agent, !known.isUnattended {
                 context.presence.talked(agent, in: job.key, hasEnded: known.isOver)
             }
         }

@@ -69,6 +69,9 @@ struct IntakeService: Sendable {
             throw WireError.invalid("voicemail", "needs a call record whose event is voicemail")
         }
         let (contact, kept) = try await parse(data, as: way)
+        if way == .call {
+            return try await take(record: contact, raw: kept, queue: request.queue, from: actor)
+        }
         return try await take(
             contact,
             raw: kept,
@@ -131,6 +134,42 @@ struct IntakeService: Sendable {
         queue: String,
         from actor: Actor
     ) async throws -> SubmitResponse {
+        let event = try job(for: call, raw: raw, queue: queue, from: actor)
+        return try await callEvents.run(event.scope.key) { [gate] in
+            await gate.enter(event.job.key)
+            defer { gate.leave(event.job.key) }
+            return try await event.run()
+        }
+    }
+
+    /// Takes the record of a whole call to its case, which then follows it as it follows an event.
+    private func take(
+        record contact: IncomingContact,
+        raw: [UInt8],
+        queue: String,
+        from actor: Actor
+    ) async throws -> SubmitResponse {
+        var contact = contact
+        let call = try job(for: ReportedCall(record: contact), raw: [], queue: queue, from: actor)
+        let isContinued = try await call.claimedCase() != nil
+        if !isContinued, contact.caseIDHint == nil {
+            contact.caseIDHint = try await call.joinedCase(among: try await call.customersCases())
+        }
+        let response = try await take(
+            contact,
+            raw: raw,
+            queue: call.queue == call.job.queue ? queue : call.queue.id.rawValue,
+            via: "\(actor.id) \(actor.origin)"
+        )
+        return try await call.follow(response, isContinued: isContinued)
+    }
+
+    private func job(
+        for call: ReportedCall,
+        raw: [UInt8],
+        queue: String,
+        from actor: Actor
+    ) throws -> CallJob {
         var job = IntakeJob(
             context: context,
             contact: call.contact,
@@ -140,12 +179,7 @@ struct IntakeService: Sendable {
             origin: "call via \(actor.id) \(actor.origin)"
         )
         job.isRoutedByAddress = queue.isEmpty
-        let event = CallJob(call: call, job: job)
-        return try await callEvents.run(event.scope.key) { [gate, job] in
-            await gate.enter(job.key)
-            defer { gate.leave(job.key) }
-            return try await event.run()
-        }
+        return CallJob(call: call, job: job, at: call.contact.sentAt ?? context.clock.now())
     }
 
     /// Returns nil if the call record describes a whole call, not one event.

@@ -45,9 +45,10 @@ enum SenderRole: Equatable {
         isContinued: Bool
     ) {
         let isRelayed = contact.writtenFrom != contact.sender.address.value
-        // An update to an existing call record is not a new message from the customer. It may
-        // arrive long after the call ended.
-        let isRecord = isContinued && contact.channel == .call
+        // A number proves nothing, so a call's record is a note; `CallJob` then moves the case. A
+        // new call about an ended case needs a follow-up, but a late transcript does not.
+        let goesOn = record.status.isLive || record.status == .resolved
+        let isRecord = contact.channel == .call && (isContinued || goesOn)
         if isRecord || isOurs && !isRelayed || !contact.hasCustomersWord(in: text) {
             self = .nobody
         } else if isContinued {

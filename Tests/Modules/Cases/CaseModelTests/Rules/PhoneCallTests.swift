@@ -10,7 +10,16 @@ import Testing
         titles: CallTitles(plain: "Call from Ann Lind", callBack: "Call back: Ann Lind"),
         queue: Fixture.queue
     )
-    private static let olle = AgentFacts(id: Fixture.Who.owner.actor.id, role: .agent)
+    private static let olle = AgentFacts(
+        id: Fixture.Who.owner.actor.id,
+        role: .agent,
+        teams: [Fixture.queue.team]
+    )
+    private static let robot = AgentFacts(
+        id: Fixture.Who.ai.actor.id,
+        role: .aiAgent,
+        teams: [Fixture.queue.team]
+    )
     private static let frida = Fixture.freeAgent
 
     /// One case, which its first event creates.
@@ -27,12 +36,14 @@ import Testing
             of id: String = "1",
             by agent: AgentFacts? = nil,
             isOutbound: Bool = false,
-            from caller: Caller = ann
+            from caller: Caller = ann,
+            change: (inout CallReport) -> Void = { _ in }
         ) throws {
             for event in events {
                 now = now + .seconds(1)
                 var report = CallReport(id: id, event: event, at: now, isOutbound: isOutbound)
                 (report.agent, report.caller) = (agent, caller)
+                change(&report)
                 var new = Fixture.newCase()
                 (new.channel, new.queue, new.call) = (.call, caller.queue, report)
                 try act(record == nil ? .create(new) : .reportCall(report), by: .thirdParty)
@@ -93,12 +104,62 @@ import Testing
         }
     }
 
-    @Test func secondAnswerIsATransfer() throws {
+    @Test func caseFollowsEachTransferButNeitherARepeatNorALateEvent() throws {
         var line = Line()
         try line.report(.newCall, .answer, by: Self.frida)
-        try line.report(.answer, by: Self.olle)
-        #expect(line.record?.owner == Self.olle.id && line.record?.wasHandedOn == true)
+        let between = line.now
+        for agent in [Self.olle, Self.frida] {
+            try line.report(.answer, by: agent)
+            #expect(line.record?.owner == agent.id && line.record?.wasHandedOn == true)
+        }
+        #expect(throws: CaseRefusal.alreadyDone(action: .reportCall)) {
+            try line.report(.answer, by: Self.frida)
+        }
+        try line.report(.answer, by: Self.olle, change: { $0.at = between })
+        #expect(line.record?.owner == Self.frida.id && line.call?.agent == Self.frida.id)
         #expect(line.record?.answers == 1)
+    }
+
+    @Test func callThatIsLostAfterATransferToAQueueNeedsACallBackThere() throws {
+        var line = Line()
+        try line.report(.answer, by: Self.olle)
+        try line.report(.newCall, change: { $0.queue = Fixture.otherQueue })
+        #expect(line.record?.queue == Fixture.otherQueue.id && line.record?.owner == nil)
+        try line.report(.hangup)
+        #expect(line.record?.title == "Call back: Ann Lind" && line.record?.waitsSince != nil)
+    }
+
+    @Test(arguments: [true, false])
+    func transferredCallEndsWithItsLastLeg(isFirstLegOver: Bool) throws {
+        var line = Line()
+        try line.report(.answer, by: Self.olle, change: { $0.leg = "a" })
+        if isFirstLegOver { try line.report(.hangup, change: { $0.leg = "a" }) }
+        try line.report(.answer, by: Self.frida, change: { $0.leg = "b" })
+        if !isFirstLegOver { try line.report(.hangup, change: { $0.leg = "a" }) }
+        #expect(line.call?.state == .answered)
+        try line.report(.hangup, change: { $0.leg = "b" })
+        #expect(line.call?.endedAt == line.now)
+    }
+
+    @Test func firstAnswerOpensAnAcceptedCaseAndLeavesItsOwner() throws {
+        var line = Line(record: Fixture.record(.pending))
+        try line.report(.answer, by: Self.frida)
+        #expect(line.record?.status == .open && line.record?.owner == Self.olle.id)
+    }
+
+    @Test func answerOfAnAIAgentIsNoResponseAndTakesNoCaseFromAPerson() throws {
+        var line = Line()
+        try line.report(.newCall, .answer, by: Self.robot)
+        #expect(line.record?.owner == Self.robot.id && line.record?.waitsSince != nil)
+        #expect(line.record?.firstResponseAt == nil)
+        try line.report(.answer, by: Self.olle)
+        #expect(line.record?.owner == Self.olle.id && line.record?.firstResponseAt == line.now)
+
+        line = Line(record: Fixture.record(.pending))
+        try line.report(.answer, by: Self.robot)
+        try line.act(.escalate(reason: "", target: .supervisor, summary: "A leak."), by: .ai)
+        #expect(line.record?.status == .open && line.record?.owner == Self.olle.id)
+        #expect(line.record?.waitsSince != nil)
     }
 
     @Test func answerOfAnUnknownOrRemovedAgentGivesTheCaseToNobody() throws {

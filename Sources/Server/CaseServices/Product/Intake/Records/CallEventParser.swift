@@ -2,7 +2,7 @@ import CaseModel
 import Mail
 import Primitives
 
-/// One event of a phone call: a call record with the field `event`.
+/// One event of a phone call, or the one event for which the record of a whole call stands.
 struct ReportedCall: Sendable {
     enum Direction: String, Decodable {
         case inbound
@@ -22,8 +22,43 @@ struct ReportedCall: Sendable {
     var isBare: Bool
     /// The event as a contact, with its details and its voicemail.
     var contact: IncomingContact
+    /// The phone that answered. In an outgoing call, it is the customer's until a transfer.
+    var answering = CallParty.withheld
+    /// See `CallReport.leg`.
+    var leg = ""
+    /// Set for the record of a whole call.
+    var endedAt: Timestamp?
 
     var customer: CallParty { direction == .outbound ? dialled : caller }
+    /// The help desk's end of the call.
+    var house: CallParty { direction == .outbound ? caller : dialled }
+}
+
+extension ReportedCall {
+    /// Reads the contact that `CallParser` has made. Only a call of no seconds was not answered.
+    init(record contact: IncomingContact) throws(IntakeError) {
+        func detail(_ name: String) -> String? { contact.details.first { $0.name == name }?.value }
+        let isOutbound = detail("direction") == Direction.outbound.rawValue
+        let address = contact.sender.address
+        let customer: CallParty = address.kind == .phone ? .number(address.value) : .withheld
+        let house = CallParty(contact.recipients.first?.value, countryCode: nil)
+        let seconds: Int64? = detail("durationSeconds").flatMap { Int64($0) }
+        var end = (contact.sentAt ?? .zero) + TimeSpan(milliseconds: (seconds ?? 0) * 1_000)
+        if let text = detail("endedAt") { end = try RecordReader.instant(text, path: "endedAt") }
+        let side: [String] = [detail("agent") ?? "", isOutbound ? house.text : ""]
+        self.init(
+            id: String(contact.externalKey.dropFirst("call:".count)),
+            event: seconds == 0 ? .hangup : .answer,
+            direction: isOutbound ? .outbound : .inbound,
+            caller: isOutbound ? house : customer,
+            dialled: isOutbound ? customer : house,
+            callerName: "",
+            staffSide: side.filter { !$0.isEmpty },
+            isBare: false,
+            contact: contact,
+            endedAt: end
+        )
+    }
 }
 
 /// Parses the events of phone calls (see `Protocol/Specs/intake.md`). A phone system does not repeat
@@ -50,12 +85,10 @@ enum CallEventParser {
         let caller = CallParty(record.callerNumber, countryCode: countryCode)
         let dialled = CallParty(record.dialledNumber, countryCode: countryCode)
         let (customer, house) = direction == .outbound ? (dialled, caller) : (caller, dialled)
-        // The answering number of an outgoing call is the customer's.
-        let phone =
-            direction == .outbound
-            ? caller : CallParty(record.answeringNumber, countryCode: countryCode)
+        let answering = CallParty(record.answeringNumber, countryCode: countryCode)
+        let phone = direction == .outbound ? caller : answering
         let staffSide = [phone.text, line(record.agent)].filter { !$0.isEmpty }
-        let address = customer.address ?? ContactAddress(kind: .visitor, value: "call:" + id)
+        let address = customer.sender(ofCall: id)
         let details = [
             ("direction", direction.rawValue), ("event", record.event.rawValue),
             ("cause", line(record.cause)),
@@ -65,7 +98,7 @@ enum CallEventParser {
             channel: .call,
             id: id,
             sender: ContactSender(displayName: address.value, address: address, isVerified: false),
-            recipient: house == .withheld ? nil : ContactAddress(kind: .phone, value: house.text),
+            recipient: house.recipient,
             title: address.value,
             text: "",
             sentAt: .zero,
@@ -85,7 +118,9 @@ enum CallEventParser {
             callerName: line(record.callerName),
             staffSide: staffSide,
             isBare: line(record.callerNumber).isEmpty && dialled == .withheld,
-            contact: contact
+            contact: contact,
+            answering: answering,
+            leg: line(record.legID)
         )
     }
 
@@ -142,6 +177,7 @@ private struct EventRecord: Decodable {
     }
 
     var callID: String
+    var legID: String?
     var event: Event
     var at: String?
     var direction: ReportedCall.Direction?

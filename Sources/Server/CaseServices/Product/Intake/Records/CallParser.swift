@@ -28,7 +28,7 @@ enum CallParser {
         let customer = record.direction == .inbound ? caller : dialled
         let house = record.direction == .inbound ? dialled : caller
         let name = try RecordReader.name(ifPresent: record.callerName, path: "callerName")
-        let address = customer.address ?? ContactAddress(kind: .visitor, value: "call:" + id)
+        let address = customer.sender(ofCall: id)
         let startedAt = try RecordReader.instant(record.startedAt, path: "startedAt")
         let subject = TextHygiene.line(record.subject ?? "", bytesMax: IntakeLimits.titleBytesMax)
         let fullText = TextHygiene.truncated(text(of: record), bytesMax: IntakeLimits.textBytesMax)
@@ -42,7 +42,7 @@ enum CallParser {
                 address: address,
                 isVerified: false
             ),
-            recipient: house.address,
+            recipient: house.recipient,
             // Do not use the summary as the title: it is internal, and customers see titles.
             title: IncomingContact.title(subject, text: "", name: person),
             text: fullText,

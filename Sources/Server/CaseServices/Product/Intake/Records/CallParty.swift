@@ -12,9 +12,11 @@ enum CallParty: Equatable {
     case name(String)
     case withheld
 
-    /// The words by which phone systems say that they have no number.
-    private static let withheldWords: Set = [
-        "", "anonymous", "withheld", "private", "unknown", "restricted", "unavailable",
+    /// The words by which phone systems say that they have no number. Some carriers spell them on
+    /// the keypad, which may give a number that exists.
+    private static let withheldWords: Set<String> = [
+        "", "anonymous", "withheld", "private", "unknown", "restricted", "unavailable", "blocked",
+        "266696687", "8656696", "7378742833", "86282452253", "2562533",
     ]
 
     /// Reads `070-123 45 67`, `sip:eva@pbx`, `"Ann" <sip:+46701234567@pbx>` and the like.
@@ -25,7 +27,7 @@ enum CallParty: Equatable {
         for scheme in ["tel:", "sip:", "sips:"] where user.hasPrefix(scheme) {
             user.removeFirst(scheme.count)
         }
-        if Self.withheldWords.contains(user) {
+        if Self.withheldWords.contains(String(user.drop { $0 == "+" })) {
             self = .withheld
         } else if let number = PhoneNumber.normalized(user, countryCode: countryCode) {
             self = .number(number)
@@ -44,11 +46,20 @@ enum CallParty: Equatable {
         }
     }
 
-    var address: ContactAddress? {
-        switch self {
-        case .number(let text), .inner(let text): ContactAddress(kind: .phone, value: text)
-        case .name(let name): ContactAddress(kind: .visitor, value: "sip:" + name)
-        case .withheld: nil
-        }
+    /// The number, if it is a valid one. Any other party may be many people, or can't be called.
+    var validNumber: String? {
+        guard case .number(let number) = self, PhoneNumber.isValid(number) else { return nil }
+        return number
+    }
+
+    /// The address of the help desk's end of a call.
+    var recipient: ContactAddress? {
+        self == .withheld ? nil : ContactAddress(kind: .phone, value: text)
+    }
+
+    /// The address of the customer's end. Without a valid number, it stands for this call alone.
+    func sender(ofCall id: String) -> ContactAddress {
+        validNumber.map { ContactAddress(kind: .phone, value: $0) }
+            ?? ContactAddress(kind: .visitor, value: "call:" + id)
     }
 }

@@ -36,6 +36,9 @@ extension PhoneNumber {
         // The number's range may be newer than the library.
         return isLong && national.is_possible ? national.e164 : e164(text, countryCode: countryCode)
     }
+
+    /// Whether a number in E.164 format is in a range that its country has given out.
+    static func isValid(_ number: String) -> Bool { cphone_read(number, 0).is_valid }
 }
 
 extension ContactURI {
