@@ -1,12 +1,14 @@
 """The call webhook, and calls at the desk."""
+import os
 import re
 import signal
+import subprocess
 
 import pytest
 from playwright.sync_api import expect
-from telephone import Exchange, leave_voicemail, report, tone
+from telephone import CENTRE, Exchange, leave_voicemail, report, tone
 
-from cluster import DESK, NODES, until
+from cluster import DESK, NODES, ROOT, until
 from stage import Screen
 
 ANN = "+46701234567"
@@ -108,6 +110,22 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     # The caller has no address, so resolving needs no message.
     page.locator(".moves").get_by_text("Resolve", exact=True).first.click()
     until("the call back is resolved", lambda: line.case("c5", "missed")["status"] == "resolved")
+
+
+def test_the_guides_ai_receptionist_answers_adds_its_transcript_and_escalates(node, line):
+    node.ctl("queue", "set", "support", "--address", CENTRE)
+    section = (ROOT / "Deploy/Guide/telephone.md").read_text().split("\n## An AI receptionist\n")[1].split("\n## ")[0]
+    setup, recipe = re.findall(r"^```sh\n(.*?)^```", section, re.M | re.S)
+    token = [node.ctl(*command.split()[1:]) for command in setup.splitlines()][-1][0]["secret"]
+    # The second call joins the case, which people have by then.
+    for call in ("c1", "c2"):
+        values = {"DESK": node.address, "WEBHOOK": line.url, "TOKEN": token, "CALL": call, "FROM": ANN, "TO": CENTRE, "no_proxy": "*"}
+        subprocess.run(["sh", "-e"], input=recipe, text=True, env=os.environ | values, check=True)
+        case = line.case(call, "ended", agent="receptionist")
+        assert case["status"] in ("escalated", "assigned")
+        assert (case["title"], case["first_response_at"]) == (f"Call back: {ANN}", None)
+    history = node.ctl("case", "history", case["id"], token=line.sam)
+    assert [sum(words in (entry["text"] or "") for entry in history) for words in ("Caller: My lamp", "Wants a call")] == [2, 2]
 
 
 def test_events_wait_in_memory_until_the_cluster_has_a_quorum(cluster):
