@@ -6,7 +6,7 @@ extension QueueService {
     /// The time in which a sample customer expects a reply, around the clock.
     private static let sampleResponseTime = TimeSpan.seconds(4 * 3_600)
 
-    /// The SLA of sample cases, whatever their queue's is.
+    /// The SLA of sample cases, as long as neither the company nor their queue has one.
     static let ofSamples = QueueService(levels: [
         ServiceLevel(.firstAnswer, within: sampleResponseTime),
         ServiceLevel(.nextAnswer, within: sampleResponseTime),

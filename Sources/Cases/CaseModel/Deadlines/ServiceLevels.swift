@@ -77,7 +77,7 @@ extension CaseRecord {
         standInDueAt = nil
         // Service-level deadlines are not updated while the case is deleted.
         guard status != .deleted else { return }
-        let service = isSample ? .ofSamples : service
+        let service = isSample && service?.levels.isEmpty != false ? .ofSamples : service
         if !status.isLive { waitsSince = nil }
         // The built-in AI agent's answer leaves a case open, but it is the customer's turn.
         let isCustomersTurn = status == .pending || owner == .assistant && waitsSince == nil
