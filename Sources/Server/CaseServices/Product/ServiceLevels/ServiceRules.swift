@@ -97,6 +97,10 @@ extension ServiceRules {
                     )
                 }
                 checked.append(QueueRules.offsets(of: zone, now: now))
+            } else if rule == .reminderText {
+                // A shard writes the reminder, and can't read the customer's profile.
+                guard let found = pair.value.firstMatch(of: /\{\w{1,40}\}/) else { continue }
+                throw WireError.invalid(field(rule), "takes no placeholder such as \(found.output)")
             } else if rule == .acknowledgementText {
                 let reply = SavedReply.with { $0.text = pair.value }
                 guard let unknown = reply.unknownPlaceholder else { continue }
