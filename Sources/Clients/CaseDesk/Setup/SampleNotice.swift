@@ -12,7 +12,7 @@ struct SampleNotice: Component {
 
     var html: HTML {
         guard record.isSample else { return .nothing }
-        let name = String(record.requester.name.prefix { $0 != " " })
+        let name = Greeting(record.requester.name).firstName
         let isAnswered = record.firstResponseAtMs > 0
         let text =
             isAnswered || !record.status.isLive

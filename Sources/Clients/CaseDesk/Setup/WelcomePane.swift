@@ -18,7 +18,8 @@ struct WelcomePane: Component {
 
     var html: HTML {
         let t = session.t
-        let name = String(session.me.title.prefix { $0 != " " })
+        let given = Greeting(session.me.title).firstName
+        let name = given.isEmpty ? session.me.title : given
         let samples: HTML = """
             <section>\(Icon.inbox.html())<h2>\(t("See how it works"))</h2>\
             <p>\(t("Six made-up customers write to you, and reply when you answer. No email is sent.")) \
