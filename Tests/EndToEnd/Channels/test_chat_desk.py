@@ -55,7 +55,7 @@ def eva(node, browser, samples):
     node.ctl("queue", "set", "support", "--offer-time", "1h")
     screen = Screen(browser, samples[0])
     screen.set_availability("Available")
-    screen.see("4", "#count-mine")
+    screen.see("3", "#count-mine")
     return screen
 
 

@@ -24,7 +24,7 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
     door = node.ctl("token", "issue", "door")[0]["secret"]
     cases = {case["title"].split()[0]: case["id"] for case in node.ctl("case", "list", token=sam)}
     broadband, invoice, address, contract = (cases[word] for word in ("Broadband", "Invoice", "Ny", "A"))
-    node.ctl("case", "take", contract, token=sam)
+    node.ctl("case", "escalate", contract, "--to-supervisor", token=sam)
     eva = Screen(browser, samples[0])
     page = eva.page
     page.goto(f"{node.address}/desk/queue.support")
@@ -76,7 +76,7 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
     eva.see("2 of 4 done", "#bulk-pane")
     assert lost == [200]
     eva.see("A message came after you selected it", f"#bulk-failed [data-case='{invoice}']")
-    eva.see("Only the case's owner or a supervisor", f"#bulk-failed [data-case='{contract}']")
+    eva.see("only a supervisor can do that", f"#bulk-failed [data-case='{contract}']")
     pictures(eva, "bulk-result")
     with page.context.expect_page() as tab:
         pane.locator(f"[data-case='{invoice}']").get_by_role("link", name="Open").click()

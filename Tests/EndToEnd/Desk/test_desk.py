@@ -246,8 +246,7 @@ def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
         route.fulfill(response=answer)
     expect(nils.page.locator("#composer textarea")).to_have_value("It was the cable.")
     nils.key("Escape")
-    # The customer has had no reply, so Resolve leads to the reply field.
-    keys.press("s")
+    keys.press("r")
     keys.type("All is well now.")
     address = nils.page.url
     keys.press("Control+Shift+Enter")

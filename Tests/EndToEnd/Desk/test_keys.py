@@ -95,6 +95,6 @@ def test_single_keys_escalate_a_case_and_resolve_a_thank_you(floor):
     floor.mail("Re: Dark", answers=number, text="Thank you!")
     eva.page.reload()
     eva.see("Thank you!")
-    keys.press("y")
+    keys.press("s")
     eva.see("resolved", "#strip")
     assert floor.said(case) == ["Change the fuse.", "Thank you!"], "nothing was sent"

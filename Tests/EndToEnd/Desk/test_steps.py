@@ -30,8 +30,6 @@ def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
 
     page.goto(f"{node.address}/desk/mine/{case}")
     before = places()
-    page.keyboard.press("p")
-    expect(page.get_by_text("Assign the case to yourself first.")).to_be_visible()
     page.get_by_role("button", name="Assign to me").click()
     eva.see("Assigned to Eva Lind", "#strip")
     assert places() == before

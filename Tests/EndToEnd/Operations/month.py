@@ -229,7 +229,7 @@ class Story:
         self.write("Thank you!")
         yield 60
         self.read()
-        self.do(thanks={})
+        self.do(propose_solution={})
 
     def silence(self):
         yield 8 * 24 * 60

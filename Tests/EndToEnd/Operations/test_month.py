@@ -22,7 +22,7 @@ REPORTS = [(MONTH, by, {}) for by in (None, "hour", "day", "week", "month", *DIM
     (MONTH, "tag", {"team": "default", "channel": "email"})]
 # The entries that only timers and two-step actions make, as action or field, and role.
 TRACES = [("close-by-timer", "system"), ("archive", "system"), ("no-answer", "system"), ("service-level", "system"), ("take-back", "agent"),
-          ("undo-merge", "supervisor"), ("thanks", "agent"), ("reopened", "requester")]
+          ("undo-merge", "supervisor"), ("reopened", "requester")]
 
 
 def words(period, by, filters):

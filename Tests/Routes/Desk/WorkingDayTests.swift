@@ -75,10 +75,10 @@ import Testing
             try await eva.visit("/desk/mine/\(id)")
             eva.see("Thank you!", in: "#log")
             try await office.mail("Re: Dark", answers: id, text: "NO, it is dark again.")
-            try await eva.press(eva.find("[data-key=Y]"))
+            try await eva.press(eva.find("#moves button[data-key=S]"))
             eva.see("NO, it is dark again.", in: "#notice")
             eva.see("Open", in: "#moves .facts")
-            try await eva.press(eva.find("[data-key=Y]"))
+            try await eva.press(eva.find("#moves button[data-key=S]"))
             eva.see("resolved", in: "#strip")
             check(try await office.said(id).count, is: 3)
         }
@@ -139,7 +139,7 @@ import Testing
                         in: "[data-key=E] + #do-escalate"
                     )
                     agent.see("escalated", in: "#strip")
-                    check(try await takeNext(sam, from: "waiting", rows: "[id]"))
+                    try await sam.visit("/desk/waiting/\(agent.caseID)")
                     try await resolve(sam)
                     continue
                 }
@@ -167,11 +167,8 @@ import Testing
     }
 
     /// Opens and accepts the first case that needs an answer. Returns false if there is none.
-    private func takeNext(
-        _ desk: Session,
-        from view: String,
-        rows: String = "[data-stage=to-answer], [data-stage=offered]"
-    ) async throws -> Bool {
+    private func takeNext(_ desk: Session, from view: String) async throws -> Bool {
+        let rows = "[data-stage=to-answer], [data-stage=offered]"
         try await desk.visit("/desk/\(view)")
         guard let row = desk.all("#cases li:is(\(rows)) a").first else { return false }
         try await desk.visit(row["href"] ?? "")
@@ -183,8 +180,8 @@ import Testing
 
     private func resolve(_ desk: Session) async throws {
         let id = desk.caseID
-        // A call counts as answered, so it needs no message.
-        if desk.all("[value=resolve][data-required]").isEmpty {
+        // A caller has no address to write to.
+        if desk.all("#composer [value=resolve]").isEmpty {
             try await desk.press(desk.find("#moves button[data-key=S]"))
         } else {
             try await desk.press("Send and resolve", ["text": "It is mended."])

@@ -14,6 +14,7 @@ Fact = collections.namedtuple("Fact", "at queue team agent channel tags numbers"
 PEOPLE = {"agent", "supervisor"}
 BACKLOG = {"new": "waiting", "escalated": "waiting", "assigned": "open", "open": "open", "parked": "pending", "pending": "pending"}
 LIVE = set(BACKLOG)
+WORK = {"comment", "request-info", "park", "wait-for-external", "propose-solution"}
 WORKED_ON = LIVE - {"parked", "pending"}
 SUMS = ("created", "resolved", "solved_at_once", "resolved_by_ai", "reopened", "closed", "surveys", "ratings", "satisfied", "thanks", "promised", "in_time")
 PERCENTILE_ERROR = 0.032
@@ -49,7 +50,7 @@ class Life:
         # A case counts at most once in each number, so a later fact replaces an earlier one of its name.
         self.facts, self.moves, self.last_live = {}, [], None
         self.answers, self.transfers, self.workers, self.calls, self.answered_calls = 0, 0, set(), set(), set()
-        self.conversed = self.needed_more = self.may_be_thanks = self.only_thanks = self.was_resolved = self.is_merged = False
+        self.conversed = self.needed_more = self.may_be_thanks = self.only_thanks = self.has_call = self.is_merged = False
         self.waits_since, self.worked_since, self.worked = None, None, 0
         self.last_message_at, self.ends_with_reply = self.created, False
 
@@ -85,7 +86,7 @@ class Life:
             self.facts.setdefault("first answer", self.fact(author, first_answer=self.at - self.created))
             self.judge(target, author, in_time["answer"])
         self.follow(fields, author is not None)
-        self.end(fields, in_time["solution"])
+        self.end(fields, in_time["solution"], author is not None)
         for entry in entries:
             if entry["field"] == "service-level" and entry["to"] == "late":
                 self.judge(target if entry["from"] == "answer" else "solution", self.owner, False)
@@ -102,6 +103,7 @@ class Life:
         for entry in entries:
             channel = detail(entry, "channel")
             if call := entry.get("call"):
+                self.has_call = True
                 if not call["is_outbound"] and call["id"] not in self.calls:
                     self.needed_more |= bool(self.calls) and not self.answers
                     self.calls.add(call["id"])
@@ -122,7 +124,7 @@ class Life:
     def follow(self, fields, is_answer):
         """Notes whatever speaks against a first-contact resolution, and withdraws a resolution."""
         self.transfers += {"transfer-to-queue": 1, "transfer-to-agent": 1, "take-back": -1}.get(self.action, 0)
-        is_taken = self.before in ("new", "escalated", "assigned") and self.action in ("comment", "propose-solution")
+        is_taken = self.before in ("new", "escalated", "assigned") and self.action in WORK
         if (self.status == "open" != self.before or is_taken) and self.owner and self.owner not in self.robots:
             self.workers.add(self.owner)
         self.needed_more |= (
@@ -141,19 +143,19 @@ class Life:
             if "solution" in self.facts and self.facts["solution"].numbers["in_time"]:
                 del self.facts["solution"]
 
-    def end(self, fields, in_time):
+    def end(self, fields, in_time, is_answer):
         had_contact = self.answers > 0 or self.conversed
         self.is_merged = {"merge": True, "undo-merge": False}.get(self.action, self.is_merged)
-        if self.action == "thanks":
-            self.facts.setdefault("thanks", self.fact(self.actor, thanks=1))
-            self.only_thanks = self.has_link("follow-up-of") and not self.answers and not self.was_resolved
+        if self.action == "propose-solution" and not is_answer:
+            self.only_thanks = not had_contact and not self.has_call
+            if self.only_thanks or "resolution" in self.facts:
+                self.facts.setdefault("thanks", self.fact(self.actor, thanks=1))
         if self.before in LIVE and self.action == "accept-solution":
             self.facts["ai"] = self.fact(self.former_owner, resolved_by_ai=1)
         elif (self.before in LIVE and "resolution" not in self.facts and self.action != "merge" and not self.only_thanks
               and (self.status == "resolved" or self.status == "closed" and had_contact)):
             at_once = had_contact and not self.needed_more and not self.transfers and len(self.workers) < 2
             self.facts["resolution"] = self.fact(self.owner, resolved=1, solution=self.at - self.created, solved_at_once=int(at_once))
-            self.was_resolved = True
             self.judge("solution", self.owner, in_time)
         if self.status not in LIVE:
             self.may_be_thanks = False
@@ -162,9 +164,6 @@ class Life:
         if "rating" in fields:
             rating = int(fields["rating"]["to"])
             self.facts["rating"] = self.fact(self.owner, surveys=1, ratings=rating, satisfied=int(rating >= 4))
-
-    def has_link(self, kind):
-        return any(link["kind"] == kind for link in self.case["links"])
 
     def judge(self, target, agent, in_time):
         """A miss replaces a success, and stays. `in_time` is None if no deadline ran."""

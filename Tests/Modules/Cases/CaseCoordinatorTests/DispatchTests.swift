@@ -73,6 +73,10 @@ import Testing
             cases.filter(matches).map(\.id).sorted()
         }
 
+        func unaccepted(_ agent: PrincipalID) -> [CaseID] {
+            ids { $0.status == .assigned && $0.owner == agent }
+        }
+
         func inHand(_ agent: PrincipalID) -> Int {
             cases.count { $0.isInHand && $0.owner == agent }
         }
@@ -115,6 +119,61 @@ import Testing
         centre.run(milliseconds: 70_000)
         let free = Self.agents.filter { centre.inHand($0) < Self.maximum }
         #expect(centre.waiting == 0 || free.isEmpty, "SIM_SEED=\(seed) \(centre.waiting) wait")
+    }
+
+    /// Lost messages and new coordinators must not give an agent a fourth unaccepted case.
+    @Test(arguments: Seeds.scaled(1...12))
+    func noAgentIsGivenMoreThanThreeUnacceptedCases(seed: UInt64) {
+        var centre = Centre(seed: seed)
+        for agent in Self.agents {
+            centre.world.cluster.must(.putPrincipal(.agent(agent.rawValue)))
+        }
+        for _ in 0..<20 { centre.make() }
+        centre.world.elect()
+        centre.world.isFaulty = true
+        for tick in 1...200 {
+            centre.world.tick()
+            if tick % 70 == 0 { centre.world.elect() }
+            let counts = Self.agents.map { centre.unaccepted($0).count }
+            #expect(counts.allSatisfy { $0 <= 3 }, "SIM_SEED=\(seed) \(counts)")
+        }
+    }
+
+    @Test func threeUnacceptedCasesHoldUpEmailButNoChat() throws {
+        var centre = Centre(seed: 12)
+        let anna = Self.agents[0]
+        var entry = DirectoryEntry.agent(anna.rawValue)
+        entry.caseMaximum = 10
+        centre.world.cluster.must(.putPrincipal(entry))
+        for agent in Self.agents.dropFirst() {
+            centre.world.cluster.must(.setPresence(agent, .away))
+        }
+        for _ in 0..<6 { centre.make() }
+        centre.world.elect()
+        centre.world.run(milliseconds: 5_000)
+        #expect(centre.waiting == 3 && centre.world.board?.lanes.first?.obstacle == .unaccepted)
+        for chat in [Self.widgetChat(), .new(channel: .chat)] {
+            let id = centre.make(chat)
+            centre.world.run(milliseconds: 2_000)
+            #expect(centre[id]?.isRinging == true)
+            centre.act(.accept, on: id)
+        }
+        centre.act(.accept, on: try #require(centre.unaccepted(anna).first))
+        centre.world.run(milliseconds: 2_000)
+        #expect(centre.waiting == 2 && centre.unaccepted(anna).count == 3)
+    }
+
+    @Test func aQueueCanAssignChatsOnly() {
+        var centre = Centre(seed: 13)
+        var queue = WorkQueue(id: QueueID("default"), team: TeamID("default"))
+        queue.assignsChatsOnly = true
+        centre.world.cluster.must(.putQueue(queue))
+        centre.world.elect()
+        let email = centre.make()
+        let chats = [centre.make(Self.widgetChat()), centre.make(.new(channel: .chat))]
+        centre.run(milliseconds: 2_000)
+        #expect(chats.allSatisfy { centre[$0]?.status == .open } && centre[email]?.status == .new)
+        #expect(centre.world.board?.lanes.map(\.obstacle) == [.chatsOnly])
     }
 
     /// Cases are offered by priority, then by waiting time. Each goes to the agent with the fewest

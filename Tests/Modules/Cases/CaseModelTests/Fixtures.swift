@@ -197,7 +197,6 @@ enum Fixture {
         case .redact: return .redact(entry: 1, attachment: 0)
         case .erase: return .erase(reason: byStaff ? "asked for" : "")
         case .withdraw: return .withdraw
-        case .thanks: return .thanks
         case .remind: return .remind
         case .noAnswer: return .noAnswer
         case .emailReplies: return .emailReplies
@@ -287,13 +286,6 @@ extension CaseRecord {
         var record = self
         record.chat = LiveChatRecord(widget: "shop", lastReply: 1, emailAt: Fixture.now)
         if status == .resolved { record.dueAt = nil }
-        return record
-    }
-
-    /// A copy of this case in which the customer has replied to a solution.
-    var answeredAfterSolution: CaseRecord {
-        var record = self
-        record.isSolutionAnswered = true
         return record
     }
 }

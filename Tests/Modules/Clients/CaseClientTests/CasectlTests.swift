@@ -177,7 +177,7 @@ import Testing
             (["delete", "--reason", "r"], .delete(reason: "r")), (["restore"], .restore),
             (["spam"], .markSpam),
             (["erase", "--reason", "r", "--yes"], .erase(reason: "r")), (["withdraw"], .withdraw),
-            (["thanks"], .thanks), (["mark-read"], .markRead),
+            (["mark-read"], .markRead),
             (
                 ["update", "--title", "t", "--priority", "high", "--field", "a=b=c"],
                 .update(

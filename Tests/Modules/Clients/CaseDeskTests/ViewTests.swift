@@ -19,7 +19,7 @@ import Translations
 
     @Test func aRowSaysWhyTheCustomerWaitsAndSinceWhen() {
         var record = Case.with {
-            ($0.status, $0.stage, $0.messageIsOptional) = (.open, .toFollowUp, true)
+            ($0.status, $0.stage) = (.open, .toFollowUp)
             ($0.requester.name, $0.updatedAtMs) = ("Ann", 86_400_000)
             $0.lastMessage = .with {
                 ($0.from, $0.atMs) = ("eva", 1_000)
@@ -33,7 +33,7 @@ import Translations
         #expect(!row().contains("unread") && row().contains("1970-01-02"))
         record.stage = .toAnswer
         #expect(row().contains("Not delivered") && row().contains("unread"))
-        (record.reopenCount, record.messageIsOptional) = (1, false)
+        record.isRejected = true
         #expect(row().contains("Solution rejected by Ann") && row().contains("unread"))
         record.lastMessage?.customers = true
         #expect(row().contains("1970-01-01"))

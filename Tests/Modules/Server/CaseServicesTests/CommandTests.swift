@@ -62,7 +62,7 @@ import Testing
             (.markSpam(.init()), .markSpam),
             (.erase(.with { $0.reason = "r" }), .erase(reason: "r")),
             (.withdraw(.init()), .withdraw),
-            (.thanks(.init()), .thanks), (.markRead(.init()), .markRead),
+            (.markRead(.init()), .markRead),
             (.update(.with { $0.title = "t" }), .update(FieldUpdate(title: "t"))),
             (.addTag(.with { $0.text = "t" }), .addTag("t")),
             (.removeTag(.with { $0.text = "t" }), .removeTag("t")),
@@ -77,7 +77,7 @@ import Testing
         ]
         for (wire, expected) in pairs { #expect(try action(wire) == expected) }
         // `pairs` has one entry per action, except that park and assign have two each.
-        #expect(pairs.count == 36)
+        #expect(pairs.count == 35)
     }
 
     @Test func anUpdateCarriesWhatIsSetAndNothingElse() throws {

@@ -129,7 +129,7 @@ final class TimerCheck {
     /// Checks that no agent is assigned more cases than their maximum. A case does not count if it
     /// became active again because the customer wrote.
     private func note(_ item: FeedItem, isGiven: Bool) {
-        if [.open, .pending, .resolved].contains(item.after.status), item.action != .thanks {
+        if [.open, .parked, .pending, .resolved].contains(item.after.status) {
             rings.remove(item.caseID)
         }
         let owner = item.after.owner
@@ -169,10 +169,6 @@ final class TimerCheck {
             case .requestInfo:
                 silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)
                 said(command, item)
-            case .thanks:
-                windows[item.caseID] = command.reopenWindow
-                solutions[item.caseID] = item.firstEntry
-                solvedAt[item.caseID] = item.at
             case .comment where command.actor.role.isStaff:
                 if item.after.status == .pending, item.before?.status ?? .pending != .pending {
                     silences[item.caseID] = (since: item.at, isToRemind: command.mail != nil)

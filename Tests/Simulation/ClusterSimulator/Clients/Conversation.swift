@@ -85,7 +85,7 @@ enum Conversation {
             action = .assignToMe
         case 50..<64:
             action = .proposeSolution(note: "n", message: world.chance(75) ? "m" : "")
-        case 64..<68: action = .thanks
+        case 64..<68: action = .proposeSolution(note: "", message: "")
         case 68..<72:
             actor = requester
             action = .rejectSolution(reason: "no")

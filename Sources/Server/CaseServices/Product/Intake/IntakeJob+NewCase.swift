@@ -25,7 +25,7 @@ extension IntakeJob {
         var name = await profileName()
         if name.isEmpty { name = isNamed ? contact.sender.displayName : known.name }
         let title = isFollowUp ? contact.topic : contact.title
-        let customer = isFollowUp && senderRole == .otherAddress ? ended?.requester : nil
+        let customer = isFollowUp && senderRole == .otherAddress ? ended?.requesterOfNewCase : nil
         var interaction = contact.interaction(raw: raw, beside: text)
         // Drop the Cc recipients if the customer wrote from a secondary address. Only their main
         // address may add any.

@@ -138,13 +138,6 @@ import Testing
         ).record
         #expect(failed.status == .escalated && failed.owner == nil)
         #expect(failed.escalation?.cause == .rejected && failed.escalation?.by == record.owner)
-        // The customer rejected the AI agent's reply. The human agent who takes over must therefore
-        // write a new message when proposing a solution.
-        let taken = try #require(Fixture.result(failed, .assignToMe, by: .agent).value).record
-        let silent = CaseAction.proposeSolution(note: "fuse", message: "")
-        #expect(
-            Fixture.result(taken, silent, by: .agent).refusal == .missing(field: "message")
-        )
         let own = Fixture.result(Fixture.record(.open), .acceptSolution(), by: .requester)
         #expect(own.refusal != nil)
     }

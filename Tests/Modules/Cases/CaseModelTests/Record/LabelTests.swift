@@ -13,7 +13,7 @@ import Translations
             accept-solution reject-solution reopen close transfer-to-queue transfer-to-agent reassign \
             release delete update add-tag remove-tag link attach-interaction submit-survey \
             close-by-timer archive delivered delivery-failed service-level restore erase withdraw \
-            draft thanks remind no-answer mark-read helped take-back \
+            draft remind no-answer mark-read helped take-back \
             follow-queue mark-sender split review forward
             """
         #expect(ActionName.allCases.map(\.label).joined(separator: " ").hasPrefix(expected))

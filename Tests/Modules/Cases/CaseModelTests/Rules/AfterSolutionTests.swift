@@ -48,15 +48,10 @@ import Testing
 
     private func says(_ text: String) -> CaseAction { .comment(CaseMessage(text: text)) }
 
-    private func refusal(_ action: CaseAction, by who: Fixture.Who) -> CaseRefusal? {
-        Fixture.result(record, action, by: who, at: now).refusal
-    }
-
     @Test mutating func noReplyNeededRestartsTheReopenWindow() throws {
         try askAndSolve()
         try act(says("Thank you!"), by: .requester, after: 6 * 86_400)
-        #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
-        try act(.thanks, by: .owner)
+        try solve("")
         #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
         #expect(statistics.resolved == 1 && statistics.reopened == 0 && statistics.thanks == 1)
     }
@@ -67,7 +62,7 @@ import Testing
         new.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)]
         try act(.create(new), by: .requester)
         if isTaken { try act(.assignToMe, by: .agent) }
-        try act(.thanks, by: .agent)
+        try act(.proposeSolution(note: "", message: ""), by: .agent)
         #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
         #expect(record?.owner == Fixture.Who.agent.actor.id)
     }
@@ -80,42 +75,38 @@ import Testing
         #expect(step.record.status == .resolved && step.events.count == 2)
     }
 
-    @Test mutating func aFirstMessageIsNoThankYou() throws {
+    @Test mutating func aNoticeThatNeedsNoAnswerCountsAsNoResolution() throws {
         try act(.create(Fixture.newCase()), by: .requester)
-        #expect(refusal(.thanks, by: .agent) == .notOwner(action: .thanks))
+        try solve("")
+        #expect(record?.status == .resolved && record?.firstResponseAt == nil)
+        #expect(statistics.thanks == 1 && statistics.created == 0 && statistics.resolved == 0)
+        // The customer did want an answer after all.
+        try act(says("Hello?"), by: .requester)
+        try solve()
+        #expect(statistics.created == 1 && statistics.resolved == 1)
     }
 
-    /// Once staff have replied to a message, it can no longer be marked as a mere thank-you.
-    @Test mutating func answeredMessageCannotBeMarkedAsThanks() throws {
+    @Test mutating func answeredMessageCountsAsNoThankYou() throws {
         try askAndSolve()
         try act(says("And the other lamp?"), by: .requester)
         try act(says("The same fuse."), by: .owner)
         #expect(record?.reopenCount == 1)
-        #expect(refusal(.thanks, by: .owner) == .notOwner(action: .thanks))
         try solve("")
         #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
-        #expect(statistics.resolved == 1 && statistics.reopened == 1)
+        #expect(statistics.resolved == 1 && statistics.reopened == 1 && statistics.thanks == 0)
     }
 
-    @Test mutating func solutionNeedsNoMessageAfterAReply() throws {
-        try act(.create(Fixture.newCase()), by: .requester)
-        try act(.assignToMe, by: .owner)
-        let silent = CaseAction.proposeSolution(note: "fuse", message: " ")
-        #expect(refusal(silent, by: .owner) == .missing(field: "message"))
-        try act(says("Change the fuse."), by: .owner)
-        try act(silent, by: .owner)
-        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
+    @Test mutating func resolvingSilentlyAfterAReplyOrACallIsAResolution() throws {
+        try askAndSolve()
         try act(.rejectSolution(reason: ""), by: .requester)
-        #expect(refusal(silent, by: .owner) == .missing(field: "message"))
-        try act(says("Oh, now it works."), by: .requester)
-        try act(silent, by: .owner)
-        // A phone call also counts as a reply to the customer.
+        try solve(" ")
+        #expect(record?.status == .resolved && record?.dueAt == now + .days(7))
         record = nil
         var call = Fixture.newCase(asOwner: true)
         call.channel = .call
         try act(.create(call), by: .owner)
-        try act(silent, by: .owner)
-        #expect(record?.status == .resolved)
+        try solve("")
+        #expect(statistics.resolved == 2 && statistics.thanks == 0)
     }
 
     /// The auto-close timer restarts only when a message to the customer has been delivered.
@@ -166,7 +157,7 @@ import Testing
         // Case 3: the agent proposes a solution, and the customer says thanks.
         try askAndSolve()
         try act(says("Thank you!"), by: .requester)
-        try act(.thanks, by: .owner)
+        try solve("")
         try act(.acceptSolution(), by: .requester)
         // Case 4: an AI agent replies, and another team solves the case.
         record = nil

@@ -136,7 +136,7 @@ import Testing
 
     @Test mutating func aFollowUpThatIsOnlyAThankYouIsNoCase() throws {
         try begin { $0.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)] }
-        try act(.thanks, by: .agent)
+        try act(Self.resolveSilently, by: .agent)
         try act(.acceptSolution(), by: .requester)
         #expect(sum() == CaseStatistics(thanks: 1))
     }
@@ -154,7 +154,7 @@ import Testing
 
     @Test mutating func aMergedCaseCountsNoThankYou() throws {
         try begin { $0.links = [CaseLinkRecord(kind: .followUpOf, other: Fixture.otherID)] }
-        try act(.thanks, by: .agent)
+        try act(Self.resolveSilently, by: .agent)
         try act(.merge(MergeOrder(target: Fixture.otherID, version: 2)), by: .supervisor)
         #expect(sum() == CaseStatistics())
         try act(.archive(boundary: now + .seconds(1)), by: .system)

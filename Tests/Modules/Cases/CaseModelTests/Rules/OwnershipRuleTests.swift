@@ -59,13 +59,52 @@ extension RuleTests {
         #expect(offered?.status == .assigned && offered?.escalation?.target == .supervisor)
     }
 
-    @Test func anEscalationToATeamIsForThatTeam() {
+    @Test func anEscalatedCaseStaysWithItsSupervisorUntilItIsHandedBack() throws {
+        var record = Fixture.record(.escalated)
+        record.escalation?.target = .supervisor
+        let reply = Fixture.action(.comment, by: .agent)
+        let taken = try Fixture.result(record, .assignToMe, by: .supervisor).get().record
+        for name in [ActionName.comment, .park, .proposeSolution, .merge] {
+            let action = Fixture.action(name, by: .agent)
+            #expect(Fixture.result(taken, action, by: .agent).refusal == .needsSupervisor)
+        }
+        let olle = AgentFacts(id: PrincipalID("olle"), role: .agent, teams: [Fixture.support])
+        for before in [record, taken] {
+            let given = try Fixture.result(before, .reassign(olle, reason: ""), by: .supervisor)
+                .get().record
+            #expect(Fixture.result(given, reply, by: .owner).refusal == nil)
+            #expect(Fixture.result(given, reply, by: .agent).refusal == nil)
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func aFollowUpGoesToItsFormerOwnerUnlessRemoved(isGone: Bool) throws {
+        var new = Fixture.newCase()
+        new.formerOwner = Fixture.freeAgent
+        func created() throws -> CaseRecord {
+            let command = Fixture.command(.create(new), by: .thirdParty)
+            let facts = ShardFacts(candidateIsGone: isGone)
+            return try CaseMachine.step(
+                nil,
+                command,
+                at: Fixture.now,
+                facts: facts,
+                newID: Fixture.id
+            ).get().record
+        }
+        let email = try created()
+        #expect(email.status == (isGone ? .new : .assigned) && !email.isRinging)
+        #expect(email.owner == (isGone ? nil : Fixture.freeAgent.id))
+        (new.channel, new.chatWidget) = (.chat, "shop")
+        #expect(try created().isRinging == !isGone)
+    }
+
+    @Test func anEscalationToATeamIsOfferedToThatTeam() {
         var record = Fixture.record(.escalated)
         record.escalation?.target = .team(Fixture.billing)
-        #expect(
-            Fixture.result(record, .assignToMe, by: .agent).refusal
-                == .wrongTeam(team: Fixture.billing)
-        )
+        // The case's own team may still take it back.
+        let kept = Fixture.result(record, .assignToMe, by: .agent).value?.record
+        #expect(kept?.status == .open && kept?.team == Fixture.support)
         let agent = AgentFacts(id: PrincipalID("xerxes"), role: .agent, teams: [Fixture.billing])
         let offered = Fixture.result(record, .assign(agent), by: .system).value?.record
         #expect(offered?.status == .assigned && offered?.team == Fixture.support)
@@ -150,7 +189,7 @@ extension RuleTests {
         )
     }
 
-    @Test func reopeningTakesOwnershipExceptForSupervisors() {
+    @Test func reopeningKeepsTheOwner() {
         let record = Fixture.record(.resolved)
         let reopen = CaseAction.reopen(reason: "dark again")
         func owner(_ who: Fixture.Who) -> PrincipalID? {
@@ -158,6 +197,6 @@ extension RuleTests {
         }
         #expect(owner(.owner) == PrincipalID("olle"))
         #expect(owner(.supervisor) == PrincipalID("olle"))
-        #expect(owner(.agent) == PrincipalID("anders"))
+        #expect(owner(.agent) == PrincipalID("olle"))
     }
 }

@@ -52,7 +52,6 @@ import Testing
     @Test(arguments: [
         (CaseAction.requestInfo(question: "\n"), CaseStatus.open, "question"),
         (.waitForExternal(party: "", reason: "r"), .open, "party"),
-        (.proposeSolution(note: "n", message: ""), .open, "message"),
         (.close(notes: "\t"), .open, "notes"),
         (.note(""), .open, "note"),
         (.comment(CaseMessage(text: "")), .open, "text"),

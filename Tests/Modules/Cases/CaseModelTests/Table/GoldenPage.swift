@@ -18,8 +18,8 @@
 /// - staff: A, O, B, S, AI, AIO and AI2.
 ///
 /// `R=` means that R may act and the status stays. `R>open` means that the status becomes open.
-/// `thanks` is tested on cases whose customer wrote after a solution. `remind` and `no-answer` are
-/// tested on cases that got no reply, and `email-replies` on chats with an unseen reply. `report-call` is tested with a colleague's answer.
+/// `remind` and `no-answer` are tested on cases that got no reply, and `email-replies` on chats with
+/// an unseen reply. `report-call` is tested with a colleague's answer.
 /// `undo-merge` is tested on merged cases, and `receive-merge` with a customer who waits.
 ///
 /// The actions on a scheduled reply are tested with one that is due, or with a draft if there is no owner.
@@ -36,7 +36,10 @@ enum GoldenPage {
           reassign            S>assigned
           close               R>closed A>closed S>closed
           propose-solution    A>resolved S>resolved
-          thanks              A>resolved S>resolved
+          park                A>parked S>parked
+          request-info        A>pending S>pending
+          wait-for-external   A>pending S>pending
+          transfer-to-agent   A>assigned S>assigned
           delete              A>deleted S>deleted
           mark-spam           A>deleted S>deleted
           erase               S>deleted
@@ -76,6 +79,10 @@ enum GoldenPage {
           reassign            S>assigned
           close               R>closed A>closed S>closed
           propose-solution    A>resolved S>resolved
+          park                A>parked S>parked
+          request-info        A>pending S>pending
+          wait-for-external   A>pending S>pending
+          transfer-to-agent   A>assigned S>assigned
           delete              S>deleted
           mark-spam           A>deleted S>deleted
           erase               S>deleted
@@ -108,21 +115,24 @@ enum GoldenPage {
           cancel-scheduled-reply A= S=
 
         assigned
-          assign-to-me        A>open S>open
+          assign-to-me        A>open O>open B>open S>open
           accept              O>open B>open
           decline             O>new B>new SYS>new
-          propose-solution    O>resolved B>resolved S>resolved
-          escalate            O>escalated B>escalated S>escalated AIO>escalated
-          transfer-to-queue   O>new B>new S>new
-          transfer-to-agent   O>assigned B>assigned S>assigned
+          propose-solution    A>resolved O>resolved B>resolved S>resolved
+          park                A>parked O>parked B>parked S>parked
+          request-info        A>pending O>pending B>pending S>pending
+          wait-for-external   A>pending O>pending B>pending S>pending
+          escalate            A>escalated O>escalated B>escalated S>escalated AIO>escalated
+          transfer-to-queue   A>new O>new B>new S>new
+          transfer-to-agent   A>assigned O>assigned B>assigned S>assigned
           reassign            B>assigned S>assigned
           release             SYS>new
-          close               R>closed O>closed B>closed S>closed
-          delete              O>deleted B>deleted S>deleted
-          mark-spam           O>deleted B>deleted S>deleted
+          close               R>closed A>closed O>closed B>closed S>closed
+          delete              A>deleted O>deleted B>deleted S>deleted
+          mark-spam           A>deleted O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R= O>open B>open S= IN= C=
+          comment             R= A>open O>open B>open S>open IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
           draft               AI= AIO= AI2=
@@ -146,19 +156,18 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A= O= B= S=
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      O>open B>open S=
-          send-scheduled-reply O= B= S= SYS=
+          schedule-reply      A>open O>open B>open S>open
+          send-scheduled-reply A= O= B= S= SYS=
           cancel-scheduled-reply A= O= B= S=
           hold-reply          SYS=
 
         open
           assign-to-me        A>open S>open
           escalate            O>escalated B>escalated S>escalated AIO>escalated
-          park                O>parked B>parked S>parked
-          request-info        O>pending B>pending S>pending
-          wait-for-external   O>pending B>pending S>pending
-          propose-solution    O>resolved B>resolved S>resolved
-          thanks              O>resolved B>resolved S>resolved
+          park                A>parked O>parked B>parked S>parked
+          request-info        A>pending O>pending B>pending S>pending
+          wait-for-external   A>pending O>pending B>pending S>pending
+          propose-solution    A>resolved O>resolved B>resolved S>resolved
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
           reassign            B>assigned S>assigned
@@ -168,7 +177,7 @@ enum GoldenPage {
           mark-spam           O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R= O= B= S= IN= C=
+          comment             R= A= O= B= S= IN= C=
           automatic-reply     R= IN= C=
           update              R= staff=
           draft               AI= AIO= AI2=
@@ -192,18 +201,19 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A= O= B= S=
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      O= B= S=
-          send-scheduled-reply O= B= S= SYS=
+          schedule-reply      A= O= B= S=
+          send-scheduled-reply A= O= B= S= SYS=
           cancel-scheduled-reply A= O= B= S=
           hold-reply          SYS=
 
         parked
+          assign-to-me        A>open S>open
           escalate            O>escalated B>escalated S>escalated AIO>escalated
-          request-info        O>pending B>pending S>pending
-          wait-for-external   O>pending B>pending S>pending
-          resume              O>open B>open S>open SYS>open
+          request-info        A>pending O>pending B>pending S>pending
+          wait-for-external   A>pending O>pending B>pending S>pending
+          resume              A>open O>open B>open S>open SYS>open
           no-answer           SYS>open
-          propose-solution    O>resolved B>resolved S>resolved
+          propose-solution    A>resolved O>resolved B>resolved S>resolved
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
           reassign            B>assigned S>assigned
@@ -212,7 +222,7 @@ enum GoldenPage {
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R>open O= B= S= IN= C>open
+          comment             R>open A= O= B= S= IN= C>open
           automatic-reply     R= IN= C=
           update              R>open staff=
           draft               AI= AIO= AI2=
@@ -236,19 +246,19 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      O= B= S=
-          send-scheduled-reply O= B= S= SYS=
+          schedule-reply      A= O= B= S=
+          send-scheduled-reply A= O= B= S= SYS=
           cancel-scheduled-reply A= O= B= S=
           hold-reply          SYS>open
 
         pending
           assign-to-me        A>open S>open
           escalate            O>escalated B>escalated S>escalated AIO>escalated
-          park                O>parked B>parked S>parked
-          resume              O>open B>open S>open AIO>open
+          park                A>parked O>parked B>parked S>parked
+          resume              A>open O>open B>open S>open AIO>open
           remind              SYS=
           no-answer           SYS>open
-          propose-solution    O>resolved B>resolved S>resolved
+          propose-solution    A>resolved O>resolved B>resolved S>resolved
           transfer-to-queue   O>new B>new S>new
           transfer-to-agent   O>assigned B>assigned S>assigned
           reassign            B>assigned S>assigned
@@ -257,7 +267,7 @@ enum GoldenPage {
           delete              O>deleted B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R>open O= B= S= IN= C>open E>open
+          comment             R>open A= O= B= S= IN= C>open E>open
           automatic-reply     R= IN= C= E=
           update              R>open staff=
           draft               AI= AIO= AI2=
@@ -281,8 +291,8 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      O= B= S=
-          send-scheduled-reply O= B= S= SYS=
+          schedule-reply      A= O= B= S=
+          send-scheduled-reply A= O= B= S= SYS=
           cancel-scheduled-reply A= O= B= S=
           hold-reply          SYS>open
 
@@ -296,7 +306,7 @@ enum GoldenPage {
           delete              B>deleted S>deleted
           erase               B>deleted S>deleted
           redact              B= S=
-          comment             R>open O= B= S= C>open
+          comment             R>open A= O= B= S= C>open
           automatic-reply     R= IN= C=
           update              R= staff=
           note                staff=
@@ -316,8 +326,8 @@ enum GoldenPage {
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
-          schedule-reply      O= B= S=
-          send-scheduled-reply O= B= S= SYS=
+          schedule-reply      A= O= B= S=
+          send-scheduled-reply A= O= B= S= SYS=
           cancel-scheduled-reply A= O= B= S=
           hold-reply          SYS>open
 
@@ -373,22 +383,21 @@ enum GoldenPage {
 
         assigned
           accept              O>new B>new
-          comment             R= O>new B>new S= IN= C=
           delivery-failed     SYS>new IN= C>new
 
         parked
-          resume              O>new B>new S>new SYS>new
+          resume              A>new O>new B>new S>new SYS>new
           no-answer           SYS>new
-          comment             R>new O= B= S= IN= C>new
+          comment             R>new A= O= B= S= IN= C>new
           update              R>new staff=
           delivery-failed     SYS>new IN= C>new
           receive-merge       A>new O>new B>new S>new
           hold-reply          SYS>new
 
         pending
-          resume              O>new B>new S>new AIO>new
+          resume              A>new O>new B>new S>new AIO>new
           no-answer           SYS>new
-          comment             R>new O= B= S= IN= C>new E>new
+          comment             R>new A= O= B= S= IN= C>new E>new
           update              R>new staff=
           delivery-failed     SYS>new IN= C>new E=
           receive-merge       A>new O>new B>new S>new
@@ -396,8 +405,8 @@ enum GoldenPage {
 
         resolved
           reject-solution     R>new
-          reopen              A>open O>new B>new S>new
-          comment             R>new O= B= S= C>new
+          reopen              A>new O>new B>new S>new
+          comment             R>new A= O= B= S= C>new
           delivery-failed     SYS>new IN= C>new
           receive-merge       A>new O>new B>new S>new
           hold-reply          SYS>new
@@ -417,10 +426,16 @@ enum GoldenPage {
           transfer-to-queue   S>new
           close               R>closed S>closed
           propose-solution    S>resolved
+          park                S>parked
+          request-info        S>pending
+          wait-for-external   S>pending
+          transfer-to-agent   S>assigned
+          cancel-scheduled-reply S=
           comment             R= S>open IN= C=
           mark-spam           S>deleted
           merge               S>closed
           receive-merge       S=
+          report-call         IN= C=
           schedule-reply      S>open
         """
 
@@ -433,27 +448,39 @@ enum GoldenPage {
           comment             R= A>pending S>pending IN= C=
 
         assigned
-          comment             R= O>pending B>pending S= IN= C=
+          comment             R= A>pending O>pending B>pending S>pending IN= C=
 
         open
-          comment             R= O>pending B>pending S= IN= C=
+          comment             R= A>pending O>pending B>pending S>pending IN= C=
         """
 
     /// The expected transitions for a case that an AI agent owns. Lists only the differences from
     /// the main table, `moves`.
     static let movesWhereAIOwns = """
         open
-          propose-solution    A>resolved S>resolved
+          escalate            A>escalated S>escalated AIO>escalated
+          transfer-to-queue   A>new S>new
+          transfer-to-agent   A>assigned S>assigned
+          close               R>closed A>closed S>closed
+          delete              A>deleted S>deleted
+          mark-spam           A>deleted S>deleted
           accept-solution     R>closed
           reject-solution     R>escalated
           no-answer           SYS>escalated
 
         parked
-          propose-solution    A>resolved S>resolved
+          escalate            A>escalated S>escalated AIO>escalated
+          transfer-to-queue   A>new S>new
+          transfer-to-agent   A>assigned S>assigned
+          close               R>closed A>closed S>closed
 
         pending
+          escalate            A>escalated S>escalated AIO>escalated
+          transfer-to-queue   A>new S>new
+          transfer-to-agent   A>assigned S>assigned
+          close               R>closed A>closed S>closed
+          delete              A>deleted S>deleted
           no-answer           SYS>escalated
-          propose-solution    A>resolved S>resolved
           accept-solution     R>closed
           reject-solution     R>escalated
         """
@@ -466,21 +493,21 @@ enum GoldenPage {
           comment             R= A>open S>open AI>open IN= C=
 
         assigned
-          comment             R= O>open B>open S= AIO= IN= C=
+          comment             R= A>open O>open B>open S>open AIO= IN= C=
 
         open
-          request-info        O>pending B>pending S>pending AIO>pending
-          comment             R= O= B= S= AIO= IN= C=
+          request-info        A>pending O>pending B>pending S>pending AIO>pending
+          comment             R= A= O= B= S= AIO= IN= C=
 
         parked
-          request-info        O>pending B>pending S>pending AIO>pending
-          comment             R>open O= B= S= AIO= IN= C>open
+          request-info        A>pending O>pending B>pending S>pending AIO>pending
+          comment             R>open A= O= B= S= AIO= IN= C>open
 
         pending
-          comment             R>open O= B= S= AIO= IN= C>open E>open
+          comment             R>open A= O= B= S= AIO= IN= C>open E>open
 
         resolved
-          comment             R>open O= B= S= AIO= C>open
+          comment             R>open A= O= B= S= AIO= C>open
         """
 
     /// The requester's actions that are also allowed through the link in a mail.

@@ -155,7 +155,6 @@ import Testing
                     {
                         var record =
                             switch name {
-                            case .thanks: plain.answeredAfterSolution
                             case .emailReplies: plain.withUnseenReply
                             case .remind where status == .pending: plain.waitedInVain
                             case .noAnswer where [.open, .parked, .pending].contains(status):

@@ -37,7 +37,8 @@ private struct Life {
 
     /// Uses short deadlines, so that many of the random cases miss them.
     static let service = QueueService(
-        levels: SLATarget.allCases.map { ServiceLevel($0, within: .seconds(7_200)) }
+        levels: SLATarget.allCases.map { ServiceLevel($0, within: .seconds(7_200)) },
+        noReply: NoReplyRule(remindsAfter: .days(3))
     )
 
     var values: RandomValues
@@ -163,7 +164,9 @@ private struct Life {
                 ? (.callForHelp(.urgent), .system, now)
                 : (.update(FieldUpdate(priority: .urgent)), .supervisor, now)
         }
-        if record.isSolutionAnswered { return (.thanks, .supervisor, now) }
+        if record.isSolutionAnswered {
+            return (.proposeSolution(note: "", message: ""), .supervisor, now)
+        }
         if record.status == .resolved {
             let replies: [CaseAction] = [
                 .withdraw, .acceptSolution(words: "Fine."), .comment(CaseMessage(text: "Thanks!")),
@@ -296,9 +299,14 @@ private struct Life {
         if role == .aiAgent, before?.status != record.status {
             demand(!ends.contains(record.status), "an AI agent's last word", step)
         }
-        // A person whose reply or solution moves an unowned case owns it afterwards.
-        if role.isPerson, before?.owner == nil, action == .comment || action == .proposeSolution {
-            demand(record.owner == command.actor.id, "an answer without an owner", step)
+        // A case goes to the person who works on it, unless a person has accepted it.
+        let work: Set<ActionName> = [
+            .comment, .scheduleReply, .requestInfo, .park, .waitForExternal, .proposeSolution,
+        ]
+        if role.isPerson, let before, work.contains(action) {
+            let isFree =
+                before.owner == nil || before.status == .assigned || before.ownerRole == .aiAgent
+            demand(record.owner == (isFree ? command.actor.id : before.owner), "the owner", step)
         }
         // A scheduled reply outlasts neither its owner nor another message.
         if before?.awaitsSendTime == true, record.awaitsSendTime {

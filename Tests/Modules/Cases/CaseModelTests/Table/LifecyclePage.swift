@@ -53,7 +53,7 @@ enum LifecyclePage {
 
             The *owner* is the person who has the case. An *agent* belongs to the case's team. The *system* is the timers and
             automatic assignment. A *channel* delivers email, chats and calls. The *email link* is in our emails to the customer.
-            A *chat visitor* may also do what the email link allows.
+            A *chat visitor* may also do what the email link allows. A case is *accepted* once a person owns it and has begun to work on it.
             Where several rows fit, the first one applies. A case that would return to an owner who has been removed becomes New.
 
             \(table(rows.filter { $0.to != .same }))
@@ -96,6 +96,7 @@ enum LifecyclePage {
         (.takes, "They become the owner."), (.reopens, "Counts as reopened."),
         (.internalNote, "Kept as an internal note."), (.thirdParty, "Shown as a third party's."),
         (.followUp, "A follow-up case is created."),
+        (.claims, "If not accepted, they become the owner."),
     ]
 
     private static func sentence(_ label: String) -> String {
@@ -126,7 +127,6 @@ enum LifecyclePage {
         case .comment: "Reply"
         case .note: "Internal note"
         case .reportCall: "Event of a phone call"
-        case .thanks: "No reply needed"
         case .noAnswer: "No reply came"
         case .emailReplies: "Email unseen chat replies"
         case .scheduleReply: "Send later"
@@ -172,8 +172,6 @@ enum LifecyclePage {
         case .callChangesQueue: "If the call is transferred to a queue's number."
         case .answeredItsCall: "If it has answered a phone call of the case."
         case .sourceAwaitsReply: "If the other case's customer waits for a reply."
-        case .solutionStands: "If staff have not written since the solution."
-        case .isUnansweredFollowUp: "If it is an unanswered follow-up."
         }
     }
 
@@ -182,14 +180,12 @@ enum LifecyclePage {
         switch rule {
         case .carries(.notes): "Needs close notes."
         case .carries(let field): field == .text ? nil : "Needs a \(field.rawValue)."
-        case .carriesMessageOrAnswered:
-            "Needs a message, unless the customer has had a reply or has phoned."
         case .agentForOffer: "To an available agent of the team, or a supervisor."
         case .agentForTransfer: "To an agent of the team, or a supervisor."
         case .anyAgent: "To any agent, even above their case limit."
         case .hasCapacity: "Within the new owner's case limit."
-        case .ownerIsAbsent: "Only if the owner is absent or an AI agent."
-        case .escalatedToActor: "If escalated, only by those it was escalated to."
+        case .ownerIsAbsent: "If accepted, only if the owner is absent."
+        case .ownIfAccepted: "If accepted, only by the owner or a supervisor."
         case .notForSupervisors: "If escalated to a supervisor, only by a supervisor."
         case .due, .dueAtSweep: "When it is due."
         case .closedBeforeBoundary: "In the nightly run."

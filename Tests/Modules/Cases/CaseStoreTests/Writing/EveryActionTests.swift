@@ -130,7 +130,7 @@ import Testing
         let one = try run(anna, newCase("Ends well", asOwner: true), nil)
         _ = try run(anna, .proposeSolution(note: "n", message: "m"), one)
         _ = try run(People.kim, .comment(CaseMessage(text: "Thanks!")), one)
-        _ = try run(anna, .thanks, one)
+        _ = try run(anna, .proposeSolution(note: "", message: ""), one)
         _ = try run(People.kim, .acceptSolution(words: "Thanks"), one)
         _ = try run(anna, .markRead, one)
         _ = try run(People.kim, .submitSurvey(Survey(rating: 5, text: "good")), one)

@@ -104,12 +104,16 @@ import Testing
         #expect(try fixture.verifiedVersions(of: id) == Int(after.version))
     }
 
+    @Test func aTeammatesReplyLeavesAtItsTimeAndTheOwnerStays() throws {
+        let id = try fixture.succeed(People.anna, newCase(asOwner: true)).id
+        try schedule(by: People.bo, on: id)
+        try sweep(at: due)
+        #expect(try sent(id).map(\.by) == [People.bo.id])
+        #expect(try fixture.record(id).owner == People.anna.id)
+    }
+
     @Test func sendNowTakesTheTimersPlace() throws {
         let id = try schedule(resolves: true)
-        #expect(
-            try fixture.act(People.bo, .sendScheduledReply(entry: 0), on: id)
-                == .refused(.notOwner(action: .sendScheduledReply))
-        )
         var now = command(People.boss, .sendScheduledReply(entry: 0), on: id)
         now.mail = MailFacts(domain: "example.com", incarnation: 1)
         fixture.log.add(now)
