@@ -44,8 +44,8 @@ struct ProfilePage {
         let title: HTML = #"<span class="cut">\#(name)</span>"#
         let company: HTML? =
             customer.company.isEmpty ? nil : #"<p class="soft">\#(customer.company)</p>"#
-        // Without a profile or a verified case, the name is one that anybody may have typed.
-        let isTyped = customer.version == 0 && found.cases.allSatisfy(\.isUnverified)
+        // Anybody may have typed a name that comes from an unverified case.
+        let isTyped = customer.profileName.isEmpty && found.cases.allSatisfy(\.isUnverified)
         let doubt: HTML? = isTyped ? found.cases.first?.unverifiedMark(t) : nil
         return Self.frame(
             session,

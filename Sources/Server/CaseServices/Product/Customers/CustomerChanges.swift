@@ -270,5 +270,8 @@ extension CustomerService {
 }
 
 extension KnownCustomer {
-    fileprivate var latestName: String { pages.flatMap(\.records).latestName }
+    /// The name with which a profile begins. Emails greet by it, so a stranger must not choose it.
+    fileprivate var latestName: String {
+        pages.flatMap(\.records).filter { !$0.isUnverified }.latestName
+    }
 }
