@@ -105,7 +105,7 @@ extension SystemState {
     package func senderToBlock(of record: CaseRecord, createdAs new: NewCase) -> String? {
         let identity = record.requester.principal.rawValue
         let details = new.firstMessage.interaction?.info ?? []
-        guard new.requester.principal == record.requester.principal, !new.isUnverified,
+        guard new.requester.principal == record.requester.principal, !record.isUnverified,
             !record.isSample, vouchesForSender(of: new),
             !details.contains(where: { $0.name == "reply-to" }),
             [.email, .call].contains(new.firstMessage.interaction?.channel) || new.call != nil,

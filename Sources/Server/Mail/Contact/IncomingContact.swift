@@ -80,6 +80,8 @@ package struct IncomingContact: Equatable, Sendable {
     package var arrivedAt: Timestamp?
     /// True if a card number was found only in the decoded text, so that the raw mail still has it.
     var hasCardInRaw = false
+    /// True if a mailing list or group has passed the email on.
+    package var isThroughList = false
     /// True for an email of the built-in samples. No parser sets it.
     package var isSample = false
 

@@ -192,6 +192,7 @@ package enum MailParser {
             }
         }
         contact.hasCardInRaw = hasCardInRaw
+        contact.isThroughList = AutomaticMail.isThroughList(headers)
         assert(contact.externalKey.utf8.count <= IntakeLimits.keyBytesMax)
         assert(contact.text.utf8.count <= IntakeLimits.textBytesMax)
         return contact

@@ -57,6 +57,8 @@ extension IntakeJob {
     /// case's ID shows nothing, because a visitor knows it and can forge From.
     func answersEmail(of record: CaseRecord) -> Bool {
         guard contact.channel == .email, contact.automatic == .none else { return false }
+        // Some autoresponders declare themselves only by asking for no automatic answer.
+        guard contact.allowsAutomaticAnswer || contact.isThroughList else { return false }
         let ours = answered(on: record.id)
         // A former customer has our earlier emails, and the thread's ID, whose entry is 0.
         guard record.publicAfter == 0 else {

@@ -87,9 +87,7 @@ extension IncomingContact {
 
     /// True if a web form's mailer sent the email, so that its author only typed their address. A
     /// group passes on real emails, and marks them as a list's.
-    var isFromForm: Bool {
-        !isForged && !isOwnWord && (allowsAutomaticAnswer || automatic != .none)
-    }
+    var isFromForm: Bool { !isForged && !isOwnWord && !isThroughList }
 
     /// The address that actually sent the contact. For mail from a web form, this is the form's
     /// address, not the person's.

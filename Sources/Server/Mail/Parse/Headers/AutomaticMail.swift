@@ -33,8 +33,13 @@ enum AutomaticMail {
     /// replies. Also false for mail from a mailing list, because all members would see the reply.
     static func isAnswerable(_ headers: HeaderBlock) -> Bool {
         !isSet(headers, "x-auto-response-suppress") && !isSet(headers, "auto-submitted")
-            && !["bulk", "list"].contains(headers.keyword("precedence") ?? "")
-            && !headers.fields.contains { $0.name.hasPrefix("list-") }
+            && headers.keyword("precedence") != "bulk" && !isThroughList(headers)
+    }
+
+    /// Whether a mailing list or group has passed the mail on.
+    static func isThroughList(_ headers: HeaderBlock) -> Bool {
+        headers.keyword("precedence") == "list"
+            || headers.fields.contains { $0.name.hasPrefix("list-") }
     }
 
     private static func isSet(_ headers: HeaderBlock, _ name: String) -> Bool {
