@@ -243,7 +243,7 @@ def test_attachments_typing_an_address_and_limits_work_without_storage(node, bro
     ann.say("Too late")
     ann.see("Sending…")
     node.ctl("widget", "remove", "shop")
-    ann.see("This chat has ended here")
+    ann.see("This chat has ended.")
     expect(ann.box).to_have_value("Too late")
 
 

@@ -1,12 +1,14 @@
 """Staff type a unique marker into every field, in random actions through the desk's forms and casectl. They also merge cases and
 profiles, which must give nobody more to read. Then everything that customers, Cc recipients and third parties can get is searched
-for markers that were not meant for them.
+for markers that were not meant for them. A stranger gives customers' addresses in chats and forms: no email may repeat his words,
+and he must read nothing of theirs.
 """
 import collections
 import contextlib
 import html.parser
 import http.client
 import itertools
+import json
 import random
 import re
 import subprocess
@@ -18,6 +20,7 @@ import pytest
 from cluster import DESK, SEED, Refused, until
 
 CUSTOMERS, COPIES, SUPPLIER = ["ann", "ben", "cy"], ["dan", "eli"], "lab"
+STRANGER = "mallory"
 # Staff are told that these fields are the customer's own details.
 DETAILS = {"title", "name", "phone"}
 # The domain of Bcc recipients, whose names are markers.
@@ -34,6 +37,10 @@ VERBS = [
 
 def address(name):
     return f"{name}@kund.example"
+
+
+def texts(mail):
+    return [f"{part.items()} {(part.get_payload(decode=True) or b'').decode()}" for part in mail.walk()]
 
 
 class Forms(html.parser.HTMLParser):
@@ -170,6 +177,56 @@ class Trial:
         self.ctl("sue", "case", "undo-merge", source)
         self.reply(source)
 
+    def as_stranger(self, call, token="", **fields):
+        """Calls the HTTP API, and collects the response."""
+        connection = http.client.HTTPConnection(self.cluster.address(1, DESK), timeout=30)
+        headers = {"Content-Type": "application/json", **({"Authorization": f"Bearer {token}"} if token else {})}
+        connection.request("POST", f"/casecluster.v1.{call}", json.dumps(fields), headers)
+        self.received[STRANGER].append(connection.getresponse().read().decode())
+        return json.loads(self.received[STRANGER][-1])
+
+    def impersonate(self, relay, customer, form):
+        """The stranger begins a case under the customer's address. Staff reply and try to merge. Then the customer answers."""
+        own, words = self.mail(sender=customer), {field: self.marker() for field in ("name", "subject", "text")}
+        begun = self.as_stranger("Visitors/Begin", widget="shop", key=self.marker().ljust(32, "-"), address=address(customer), form=form, **words)
+        case, token = begun["caseId"], begun.get("token")
+
+        def look():
+            for call, target in itertools.product(("Cases/Get", "Cases/History"), (case, own)):
+                self.as_stranger(call, token, caseId=target)
+
+        def reply(*readers):
+            marker = self.marker()
+            self.readers[marker] = {customer, COPIES[0], *readers}
+            self.ctl("sue", "case", "comment", case, "--text", marker, f"--cc={address(COPIES[0])}")
+            until("the reply has left", lambda: not self.ctl("sue", "case", "show", case)[0]["deliveries"])
+            return next(mail for name, mail in relay.mails if name == customer and marker in "".join(texts(mail)))
+
+        self.ctl("sue", "customer", "set", own, "--company", self.marker(), "--note", self.marker())
+        email = reply(STRANGER)
+        for refused in (["merge", own, "--into", case], ["forward", case, "--to", address(customer), "--text", "Look", "--entry", "1"]):
+            with pytest.raises(Refused, match="unverified"):
+                self.ctl("sue", "case", *refused)
+
+        def write(header):
+            marker = self.marker()
+            self.readers[marker] = {customer, COPIES[0]}
+            text = f"From: {address(customer)}\nTo: help@example.com\nSubject: Re: [Case {case}]\n{header}\n\n{marker}\n"
+            assert self.ctl("sue", "intake", "mail", "-", text=text)[0]["id"] == case
+            look()
+
+        look()
+        write("X-Mailer: one that drops the thread")
+        emailed = "".join(text for _, mail in relay.mails for text in texts(mail))
+        assert not [word for word in words.values() if word in emailed + str(self.ctl(customer, "case", "list"))]
+        write(f"In-Reply-To: {email['Message-ID']}")
+        for marker in words.values():
+            self.readers[marker] = {STRANGER, customer, COPIES[0]}
+        self.details.add(words["name"])
+        reply()
+        look()
+        assert case in str(self.ctl(customer, "case", "list"))
+
     def reply(self, case):
         marker, copies = self.marker(), self.copies(case)
         self.ctl("sue", "case", "comment", case, "--text", marker)
@@ -289,6 +346,7 @@ def set_up(trial, relay):
     cluster = trial.cluster
     cluster.start([1], "--shards", "2")
     for line in ["team add help", "queue add help --team help --address help@example.com", "queue add other --team help",
+                 "widget add shop --queue help",
                  "settings set default-queue help", "settings set requester-rate 10000", "settings set requester-budget 1000",
                  f"field add order --display-name {trial.marker()}", f"field add plan --choice {trial.marker()} --choice {trial.marker()}",
                  f"settings set mail-relay {relay.url}",
@@ -311,6 +369,8 @@ def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
             watches.callback(trial.listen(name).kill)
         trial.control()
         until("the Bcc copy has left", lambda: any(name.startswith("MARK") for name, _ in relay.mails))
+        for customer, form in (("ann", False), ("cy", True)):
+            trial.impersonate(relay, customer, form)
         trial.control_merge()
         for number in range(actions):
             if number % 50 < 2:
@@ -322,14 +382,14 @@ def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
         until("all email has left", lambda: not any(trial.ctl("sue", "case", "show", case)[0]["deliveries"] for case in trial.customer))
         received = trial.received
         for name, mail in relay.mails:
-            received[name] += [f"{part.items()} {(part.get_payload(decode=True) or b'').decode()}" for part in mail.walk()]
+            received[name] += texts(mail)
         trial.read_all()
-    found = {(marker, name) for name, texts in received.items() for marker in re.findall(r"MARK\d+X", "".join(texts))}
-    leaks = sorted(pair for pair in found if pair[1] not in trial.readers[pair[0]] and pair[0] not in trial.details)
+    found = {(marker, name) for name, got in received.items() for marker in re.findall(r"MARK\d+X", "".join(got))}
+    leaks = sorted(pair for pair in found if pair[1] not in trial.readers[pair[0]] and (pair[0] not in trial.details or pair[1] == STRANGER))
     assert not leaks, f"seed {SEED}: " + "\n".join(
         f"{name} has {marker}: {next(text for text in received[name] if marker in text)[:1500]}" for marker, name in leaks[:3])
     # The search proves nothing unless it finds the markers that were sent.
-    for group in (CUSTOMERS, COPIES, [SUPPLIER]):
+    for group in (CUSTOMERS, COPIES, [SUPPLIER], [STRANGER]):
         assert any(name in group for _, name in found), f"none of {group} got a marker: {trial.done}"
     assert any(name.startswith("MARK") for _, name in found), "no Bcc recipient got a marker"
     assert trial.done["reply"], trial.done

@@ -101,7 +101,7 @@ import Testing
             try await centre.ctl("case take \(id)")
             try await centre.ctl("case comment \(id) 'Tighten the bulb.'")
             let reply = try await outbox.email { $0.text.contains("Tighten the bulb.") }
-            check(reply.text, has: "ann@kund.example wrote:")
+            check(reply.text + reply.subject, lacks: "flickers")
             // A typed address gets no acknowledgement.
             check(try outbox.emails().map(\.recipient), is: ["ann@kund.example"])
         }

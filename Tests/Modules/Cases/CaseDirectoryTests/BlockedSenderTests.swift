@@ -66,18 +66,16 @@ import Testing
         var cluster = cluster
         func sender(
             _ principal: String,
-            isForged: Bool = false,
             _ change: (inout NewCase) -> Void = { _ in }
         ) -> String? {
             let requester = Requester(principal: PrincipalID(principal), address: "ann@example.org")
-            var record = CaseRecord(
+            let record = CaseRecord(
                 id: Self.caseID,
                 requester: requester,
                 queue: QueueID("q"),
                 team: TeamID("t"),
                 at: .zero
             )
-            record.isForged = isForged
             var new = NewCase(
                 requester: requester,
                 channel: .email,
@@ -99,7 +97,8 @@ import Testing
         #expect(sender(ann) { $0.firstMessage.interaction?.info = [unproved] } == nil)
         #expect(sender("mailto:ann@example.org") == "ann@example.org")
         #expect(sender("tel:+46701234567") == "+46701234567")
-        #expect(sender("mailto:ann@example.org", isForged: true) == nil)
+        // An unverified case stands under the address too.
+        #expect(sender(ann) { $0.requester = $0.requester.asClaimed } == nil)
         for other in [
             "unverified:ann@example.org", "visitor:1", "ann", "mailto:boss@help.acme.example",
         ] {

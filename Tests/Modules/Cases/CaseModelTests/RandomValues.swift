@@ -123,7 +123,8 @@ struct RandomValues {
             text: text(),
             interaction: maybe { $0.interaction() },
             from: text(),
-            articles: maybe { $0.articleUse() }
+            articles: maybe { $0.articleUse() },
+            isUnverified: flag()
         )
     }
 
@@ -241,7 +242,7 @@ struct RandomValues {
                 mailDomain: $0.text()
             )
         }
-        record.isForged = flag()
+        record.isUnverified = flag()
         record.isUnanswered = flag()
         record.answers = limit()
         record.hasSpoken = flag()

@@ -13,6 +13,8 @@ final class ChatBook {
     private static let agent = Actor(id: PrincipalID("boss"), role: .supervisor)
     private static let widget = Actor(id: PrincipalID("channel:chat"), role: .intake)
     private static let visitor = PrincipalID("visitor:kim")
+    /// The chats stand under the address that the visitor gives.
+    private static let customer = PrincipalID("mailto:visitor@example.org")
 
     private struct Chat {
         var entries: UInt64 = 0
@@ -34,7 +36,7 @@ final class ChatBook {
     func next(words: String) -> (shard: ShardID, command: ShardCommand) {
         guard !caseIDs.isEmpty, caseIDs.count >= Self.chatsMax || world.chance(80) else {
             var new = NewCase(
-                requester: Requester(principal: Self.visitor, address: "kim@example.org"),
+                requester: Requester(principal: Self.visitor, address: "visitor@example.org"),
                 channel: .chat,
                 firstMessage: CaseMessage(text: words),
                 queue: Conversation.queue
@@ -84,7 +86,7 @@ final class ChatBook {
             chats[id] = chat
         }
         return changes.filter { item in
-            guard item.after.requester == Self.visitor else { return true }
+            guard item.after.requester == Self.customer else { return true }
             follow(item)
             return false
         }

@@ -13,7 +13,7 @@ import Testing
     private var events: [CaseEvent] = []
 
     private var visitor: Actor {
-        var actor = Actor(id: record.requester.principal, role: .requester)
+        var actor = Actor(id: Self.visitor, role: .requester)
         (actor.onlyCase, actor.isVisitor) = (record.id, true)
         return actor
     }
@@ -119,7 +119,8 @@ import Testing
         try fire()
         #expect(events.first == .repliesUnseen(after: 0, mail: nil))
         try act(.update(FieldUpdate(requesterAddress: "ann@example.com")), by: visitor)
-        #expect(record.requester.principal == Self.visitor && record.status == .pending)
+        #expect(record.requester.principal.rawValue == "mailto:ann@example.com")
+        #expect(record.isUnverified && record.isLiveChat && record.status == .pending)
         try fire()
         #expect(record.chat?.state(ofReply: number) == .emailed)
     }
@@ -131,7 +132,7 @@ import Testing
         }
         let update = CaseAction.update(FieldUpdate(requesterAddress: "eve@example.com"))
         #expect(result(update, by: visitor).value != nil)
-        record.requester.principal = Fixture.requester
+        record.isUnverified = false
         #expect(result(update, by: visitor).value == nil, "the site has vouched for the address")
     }
 
@@ -139,7 +140,7 @@ import Testing
     mutating func linkToATypedAddressNeverOpensTheCaseOfAnother(corrected: String) throws {
         try begin(address: "eve@example.com")
         var link = Actor(id: PrincipalID("mailto:eve@example.com"), role: .requester)
-        (link.aliases, link.onlyCase) = ([Self.visitor], record.id)
+        link.onlyCase = record.id
         let update = CaseAction.update(FieldUpdate(requesterAddress: corrected))
         #expect([visitor, link].allSatisfy { result(update, by: $0).value == nil })
         #expect(CaseMachine.maySee(link, record))
@@ -174,12 +175,32 @@ import Testing
     @Test mutating func messageFromTheAddressEndsTheChat() throws {
         try begin()
         try reply()
-        let ann = Actor(id: Fixture.requester, role: .requester, aliases: [Self.visitor])
+        var ann = Actor(id: PrincipalID("mailto:ann@example.com"), role: .requester)
+        #expect(!CaseMachine.maySee(ann, record), "having signed in does not make the case hers")
+        ann.answersOurEmail = true
         try act(.comment(CaseMessage(text: "My account is 1234.")), by: ann)
+        ann.answersOurEmail = false
+        #expect(CaseMachine.maySee(ann, record) && !events.contains(where: \.isUnverified))
         #expect(!record.isLiveChat && !CaseMachine.maySee(visitor, record))
         #expect(emailAt != nil, "the earlier reply still has to leave")
         try reply()
         #expect(events.first?.outgoingMail?.mail.sentTo == "ann@example.com")
+    }
+
+    @Test mutating func aSplitOffLineStaysUnverifiedAfterTheVerification() throws {
+        try begin()
+        try act(.comment(CaseMessage(text: "Move my parcel.")), by: visitor)
+        guard case .commentAdded(let line, _)? = events.first else {
+            Issue.record("no line"); return
+        }
+        var link = Actor(id: record.requester.principal, role: .requester)
+        link.onlyCase = record.id
+        try act(.comment(CaseMessage(text: "That was not me.")), by: link)
+        #expect(line.isUnverified && !record.isUnverified)
+        let split = Fixture.command(.assignToMe, by: Fixture.Who.owner.actor)
+            .creation(from: line, of: record, in: Fixture.queue)
+        let made = try Fixture.result(nil, split.action, by: .thirdParty).get().record
+        #expect(made.isUnverified && made.requester == record.requester)
     }
 
     @Test mutating func newCustomerGetsNoneOfTheOldReplies() throws {

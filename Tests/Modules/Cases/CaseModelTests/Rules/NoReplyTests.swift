@@ -110,20 +110,6 @@ import Testing
         #expect(record?.escalation?.target == .queue(Fixture.queue.id))
     }
 
-    /// A case with a forged sender address gets no automatic mail. The mail would reach a person
-    /// who may never have contacted us.
-    @Test mutating func forgedSenderGetsNoAutomaticMail() throws {
-        var new = Fixture.newCase()
-        let forged = NamedValue(Interaction.sender, Interaction.forged)
-        new.firstMessage.interaction = Interaction(channel: .email, info: [forged])
-        try act(.create(new), by: .requester)
-        try act(.assignToMe, by: .owner)
-        try act(.requestInfo(question: "Was it you?"), by: .owner)
-        try arrive()
-        #expect(due(.remind) == nil && due(.noReply) != nil)
-        #expect(record?.noReply?.mailDomain == "")
-    }
-
     @Test mutating func nobodyIsRemindedUntilRemindersAreSwitchedOn() throws {
         rule = NoReplyRule()
         try ask()

@@ -54,10 +54,10 @@ import Testing
 
     @Test(arguments: [
         (Interaction(channel: .email), "kim"),
-        (Interaction(channel: .chat), "unverified:ben@example.net"),
+        (Interaction(channel: .chat), "mailto:ben@example.net, unverified"),
         (
             Interaction(channel: .email, info: [NamedValue("sender", "forged")]),
-            "unverified:ben@example.net"
+            "mailto:ben@example.net, unverified"
         ),
         (
             Interaction(
@@ -79,7 +79,10 @@ import Testing
             in: People.queue
         )
         let made = try fixture.succeed(creation.actor, creation.action)
-        #expect(try fixture.record(made.id).requester.principal == PrincipalID(customer))
+        let new = try fixture.record(made.id)
+        #expect(
+            new.requester.principal.rawValue + (new.isUnverified ? ", unverified" : "") == customer
+        )
     }
 
     @Test func changingTheCustomerClearsSenderMarks() throws {

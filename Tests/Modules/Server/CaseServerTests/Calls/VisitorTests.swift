@@ -125,10 +125,14 @@ import Testing
         let boss = try await node.add("sanna", .supervisor)
         try await node.addWidget()
         let (first, second) = try await (node.begin { $0.key = key }, node.begin())
-        let update = UpdateAction.with {
-            ($0.requesterName, $0.requesterAddress) = ("Ann", "ann@example.com")
+        // The first address is the visitor's own, as far as staff know. The next is another's.
+        for name in ["ann", "ben"] {
+            try await node.send("I am \(name)", token: first.token)
+            let update = UpdateAction.with {
+                ($0.requesterName, $0.requesterAddress) = (name, "\(name)@example.com")
+            }
+            _ = try await node.execute(first.caseIDText, .update(update), token: boss)
         }
-        _ = try await node.execute(first.caseIDText, .update(update), token: boss)
         #expect(await refusal { try await node.send("Hi", token: first.token) }?.code == .notFound)
         #expect(await refusal { try await node.begin { $0.key = key } }?.code == .notFound)
         try await node.send("Hi", token: second.token)
@@ -188,7 +192,8 @@ import Testing
             .map { $0.text + $0.attachments.map(\.fileName).joined() }
         #expect(said.sorted() == ["It broke again", "a.txt"])
         let record = try await node.get(next.caseIDText, token: next.token)
-        #expect(record.title == "It broke again" && record.requester.address == "ann@example.com")
+        #expect(record.title == "It broke again" && record.isUnverified)
+        #expect(record.chat?.hasAddress == true)
         #expect(record.links.map(\.caseIDText) == [chat.caseIDText])
         let old = try await node.get(chat.caseIDText, token: chat.token)
         #expect(old.links.map(\.caseIDText) == [next.caseIDText])

@@ -125,11 +125,13 @@ extension MailTests {
             let marks = try await history(scene, made.caseIDText).filter { $0.kind != .delivery }
                 .compactMap { $0.interaction.first { $0.name == "sender" }?.value }
             #expect(marks == ["forged", "not-proved"])
-            // A new case from a forged sender does not belong to the real customer, and no
-            // acknowledgement is sent.
+            // A new case from a forged sender is unverified, and no acknowledgement is sent.
             let other = try await submit(scene, "4@kund.example", "\(verdict)fail\r\n", text: "Hi")
             let found = try await awaitCase(scene, other.caseIDText) { _ in true }
-            #expect(found.requester.principal.rawValue == "unverified:rolf@kund.example")
+            #expect(
+                found.requester.principal.rawValue == "mailto:rolf@kund.example"
+                    && found.isUnverified
+            )
             #expect(try await history(scene, other.caseIDText).count == 1)
         }
     }

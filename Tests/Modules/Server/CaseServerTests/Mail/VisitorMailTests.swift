@@ -94,7 +94,7 @@ extension MailTests {
         }
     }
 
-    @Test func aReminderRepeatsNothingFromTheWebForm() async throws {
+    @Test func neitherAReplyNorItsReminderRepeatsTheWebForm() async throws {
         try await withNode { scene in
             try await scene.node.putQueue("help") { $0.remindAfter = "1s" }
             try await scene.node.addWidget(queue: "help")
@@ -104,7 +104,7 @@ extension MailTests {
             try await scene.ask(form.caseIDText, "Which order?")
             try await eventually { scene.relay.mails.count == 2 }
             #expect(try scene.mails().map(\.allowsAutomaticAnswer) == [true, false])
-            #expect(scene.relay.mails.map { $0.contains("pills") } == [true, false])
+            #expect(scene.relay.mails.map { $0.contains("pills") } == [false, false])
         }
     }
 }
