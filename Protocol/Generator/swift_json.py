@@ -18,11 +18,11 @@ KEYS = {
     "Case": """id version status title requester is_unverified answers_to? copies channel channel_info created_at updated_at owner? queue? team?
         priority tags fields=@fieldsByName links escalation help_calls parked_reason? external_wait resolved_at due_at
         no_answer answer_due solution_due closed_at archived_at reopen_count survey review senders unread mentions? entry_count
-        first_response_at deliveries draft scheduled_reply actions is_sample spam visitor call call_count needs_call_back""",
+        first_response_at deliveries draft scheduled_reply actions is_sample spam visitor call call_count needs_call_back number""",
     "Mention": "name by entry at",
     "Requester": "principal? name? address? phone?",
     "NamedValue": "name value",
-    "CaseLink": "kind id=case_id",
+    "CaseLink": "kind id=case_id number?",
     "Escalation": "by reason target=@target.text",
     "HelpCall": "reason since",
     "ExternalWait": "party reason",
@@ -42,7 +42,7 @@ KEYS = {
     "ArticleUse": "article offered suggested lead_thousandths scoring",
     "ArticleReference": "id title? version?",
     "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description is_redacted",
-    "Receipt": "id=case_id version status owner? at key=idempotency_key? not_mentioned? blocked_sender? unblocked_sender?",
+    "Receipt": "id=case_id version status owner? at key=idempotency_key? not_mentioned? blocked_sender? unblocked_sender? number",
     "Spam": "reason source?",
     "BlockedSender": "name blocked_at blocked_by case_id?",
     "WatchEvent": "token=resume_token id=case_id version at action? status? owner? actor? gone",
@@ -68,8 +68,8 @@ KEYS = {
     "CustomerReceipt": "id version",
     "CustomerErasure": "erased other_cases mailboxes has_backup requesters",
 
-    "SubmitResponse": "id=case_id outcome duplicate key=external_key status",
-    "VisitorReceipt": "id=case_id version token? suspended",
+    "SubmitResponse": "id=case_id outcome duplicate key=external_key status number?",
+    "VisitorReceipt": "id=case_id version token? suspended number?",
     "Visitor": "widget signed_as?",
     "RefusedMail": "at from? reason",
     "Mailbox": "address queue imap smtp user provider? connected_at takes_tags smtp_user? uses_relay imports=@importState inbox problem?",

@@ -1,4 +1,5 @@
 """Writes the check of every client request against the limits that its fields declare, and those limits as Swift constants.
+Also writes `visitCaseIDs`, through which a node replaces case numbers with IDs.
 
 usage: swift_limits.py [--check]
 
@@ -63,6 +64,24 @@ def body(message):
     return lines
 
 
+def visits(message):
+    """The statements that pass every text that names a case to `visit`."""
+    lines = []
+    for f in message.fields:
+        if f.client_type.startswith("CaseID"):
+            lines.append(f"visit(&self.{f.name})")
+        elif not (isinstance(f.target, CallMessage) and visits(f.target)):
+            continue
+        elif f.is_member:
+            choice = f"self.{message.choice_name}"
+            lines += block(f"if case .{f.name}(var value)? = {choice} {{", ["value.visitCaseIDs(visit)", f"{choice} = .{f.name}(value)"])
+        elif f.shape == "repeated":
+            lines.append(f"for index in self.{f.name}.indices {{ self.{f.name}[index].visitCaseIDs(visit) }}")
+        else:
+            lines.append(f"self.{f.name}{'?' * (f.shape == 'optional')}.visitCaseIDs(visit)")
+    return lines
+
+
 def constants():
     return [f"package static let {camel(name)}{suffix} = {number}"
             for limits, suffix in [(OPTIONS.Size, "BytesMax"), (OPTIONS.Items, "Max")] for name, number in limits.items() if number]
@@ -76,6 +95,8 @@ def main():
         sys.exit("\n".join([*faults, ADVICE, f"Sizes: {', '.join(OPTIONS.Size.keys()[1:])}", f"Items: {', '.join(OPTIONS.Items.keys()[1:])}"]))
     parts = [["/// The limits of requests' fields, from `Size` and `Items` in options.proto.", *block("package enum RequestLimits {", constants())]]
     parts += [block(f"extension {m.swift} {{", block("public func checkLimits() throws(RequestFault) {", body(m))) for m in messages if body(m)]
+    parts += [block(f"extension {m.swift} {{", block("public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {", visits(m)))
+              for m in messages if visits(m)]
     write([(generated("CaseAPI", "Limits"), source("casecluster/v1", ["Primitives"], parts))])
 
 

@@ -1,15 +1,20 @@
+import Primitives
+
 extension SavedReply {
-    /// The first word in braces that ``text(customer:agent:)`` does not fill in, such as `{name}` or
-    /// `{{ticket.id}}`. Nil if there is none.
+    /// The first word in braces that ``text(customer:agent:number:)`` does not fill in, such as
+    /// `{name}` or `{{ticket.id}}`. Nil if there is none.
     public var unknownPlaceholder: String? {
-        text.firstMatch(of: /\{(?!(?:customer|first_name|agent)\})\{? ?[\w.\-]{1,40} ?\}\}?/)
+        text.firstMatch(of: /\{(?!(?:customer|first_name|agent|number)\})\{? ?[\w.\-]{1,40} ?\}\}?/)
             .map { String($0.output) }
     }
 
-    /// Returns the text with `{customer}`, `{first_name}` and `{agent}` filled in. Without a
-    /// customer's name, the space before its placeholder goes too.
-    public func text(customer: Greeting, agent: String) -> String {
-        text.replacing("{agent}", with: agent).replacing(/( ?)\{(customer|first_name)\}/) { match in
+    /// Returns the text with `{customer}`, `{first_name}`, `{agent}` and `{number}` filled in.
+    /// Without a customer's name, the space before its placeholder goes too. Without `number`, its
+    /// placeholder stays, and the cluster fills it in when it creates the case.
+    public func text(customer: Greeting, agent: String, number: CaseNumber? = nil) -> String {
+        let text = self.text.replacing("{number}", with: number?.digits ?? "{number}")
+        return text.replacing("{agent}", with: agent).replacing(/( ?)\{(customer|first_name)\}/) {
+            match in
             let name = match.2 == "customer" ? customer.name : customer.firstName
             return name.isEmpty ? "" : String(match.1) + name
         }

@@ -5,8 +5,8 @@ import ReplicaStore
 
 /// A shard's metadata. It is stored in one row, in the same transaction as each batch.
 ///
-/// Invariants: the applied index, the time, the epoch, the last id and the feed position never
-/// decrease. The counts add up to the total number of cases.
+/// Invariants: the applied index, the time, the epoch, the last id, the last number and the feed
+/// position never decrease. The counts add up to the total number of cases.
 package struct ShardState: Hashable, Sendable {
     /// The index of the last log entry applied to the tables.
     package internal(set) var appliedIndex = LogIndex.zero
@@ -16,6 +16,10 @@ package struct ShardState: Hashable, Sendable {
     package internal(set) var shardTime = Timestamp.zero
     /// The most recently assigned case id.
     package internal(set) var lastCaseID: CaseID?
+    /// The highest case number that the shard has given or skipped.
+    package internal(set) var lastNumber = CaseNumber.zero
+    /// The cluster's number of shards, as the commands that create cases tell it. 0 before the first.
+    var shardCount: UInt32 = 0
     /// The highest coordinator epoch that the shard has seen.
     package internal(set) var epoch = Epoch(incarnation: 0, term: .zero)
     /// The coordinator reserves an agent's capacity before it assigns a case. The current
@@ -61,6 +65,12 @@ package struct ShardState: Hashable, Sendable {
     /// Returns the number of cases with the given status.
     package func count(_ status: CaseStatus) -> UInt64 { counts[Int(status.rawValue)] }
 
+    /// Returns the number of the next case in `shard`.
+    func nextNumber(in shard: ShardID) -> CaseNumber {
+        // A command without the count must not trap, so assume the least that is possible.
+        .next(after: lastNumber, in: shard, of: max(Int(shardCount), Int(shard.rawValue) + 1))
+    }
+
     /// Updates the counts for a status change. `old` is nil for a new case.
     mutating func recount(from old: CaseStatus?, to new: CaseStatus) {
         if let old {
@@ -76,12 +86,13 @@ struct StateTable {
     private static let columns = """
         shard, applied_index, applied_term, shard_time, last_case_id, epoch_incarnation, \
         epoch_term, night, night_boundary, cluster_version, feed_position, feed_floor, counts, \
-        configuration, retention, closed_queues, reservations_ended, erased_index, suspended_size
+        configuration, retention, closed_queues, reservations_ended, erased_index, \
+        suspended_size, last_number, shard_count
         """
     private static let select = "SELECT \(columns) FROM meta WHERE id = 1"
     private static let replace = """
         INSERT OR REPLACE INTO meta (id, \(columns))
-        VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """
 
     let sql: SQLConnection
@@ -94,6 +105,7 @@ struct StateTable {
             state.feedFloor, StatusCounts(counts: state.counts).encodedBytes, state.configuration,
             state.retention?.encodedBytes, ClosedQueues(queues: state.closedQueues).encodedBytes,
             state.reservationsEnded, state.erasedIndex.rawValue, state.suspendedSize,
+            state.lastNumber.rawValue, UInt64(state.shardCount),
         ]
         try sql.run(Self.replace, with: values)
     }
@@ -132,6 +144,8 @@ struct StateTable {
         state.reservationsEnded = select.bits(16)
         state.erasedIndex = LogIndex(select.bits(17))
         state.suspendedSize = select.bits(18)
+        state.lastNumber = CaseNumber(rawValue: select.bits(19))
+        state.shardCount = UInt32(clamping: select.bits(20))
         state.closedQueues = try select.value(15, as: ClosedQueues.self).queues
         let service = try sql.first("SELECT version, queues FROM service WHERE id = 1") {
             ($0.bits(0), try $0.value(1, as: QueueServices.self).byQueue)

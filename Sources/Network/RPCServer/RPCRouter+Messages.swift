@@ -32,6 +32,19 @@ package struct MessageReply<Response: CallMessage>: Sendable {
     }
 }
 
+/// Replaces the aliases in a request, so that no handler has to know them.
+package protocol RequestResolver: Sendable {
+    /// Runs for every request, so it must be cheap. `request` is `inout` only to avoid a copy.
+    func hasAliases(in request: inout some CallMessage) -> Bool
+
+    /// Returns the request without aliases.
+    /// - Throws: the `RPCStatus` with which the call fails.
+    func resolving<Request: CallMessage>(
+        _ request: Request,
+        for call: RPCContext
+    ) async throws -> Request
+}
+
 extension CallMessage {
     /// Decodes a request and checks its limits. Every request passes here before its handler, over
     /// gRPC, as JSON and in process. An unknown field is refused, because a newer client would
@@ -88,21 +101,31 @@ extension RPCRouter {
     }
 
     /// Registers a unary protobuf method that runs without a Task. `handler` runs on the event
-    /// loop, or on a pool thread for a large request. It must never block.
+    /// loop, or on another thread for a large request or one with aliases. It must never block.
     package mutating func unary<Request: CallMessage, Response: CallMessage>(
         _ path: String,
         _ request: Request.Type,
         _ response: Response.Type,
         calling handler: @escaping @Sendable (Request, MessageReply<Response>) -> Void
     ) {
-        let answer: @Sendable (UnaryCall) -> Void = { [refusal] call in
+        let answer: @Sendable (UnaryCall) -> Void = { [refusal, resolver] call in
+            var request: Request
             do throws(RPCStatus) {
-                handler(
-                    try Request(request: call.message, refusal: refusal),
-                    MessageReply(call: call)
-                )
+                request = try Request(request: call.message, refusal: refusal)
             } catch {
-                call.fail(error)
+                return call.fail(error)
+            }
+            guard let resolver, resolver.hasAliases(in: &request) else {
+                return handler(request, MessageReply(call: call))
+            }
+            let given = request
+            Task {
+                do {
+                    let resolved = try await resolver.resolving(given, for: call.context)
+                    handler(resolved, MessageReply(call: call))
+                } catch {
+                    call.fail(RPCStatus(outcomeOf: error))
+                }
             }
         }
         unary(path) { call in

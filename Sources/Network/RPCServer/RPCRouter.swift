@@ -41,6 +41,8 @@ package struct RPCRouter: Sendable {
     /// The request size limit for methods that are registered from now on. Nil means
     /// `RPCLimits.messageBytesMax`.
     package var messageBytesMax: Int?
+    /// Rewrites the requests of the unary protobuf methods that are registered from now on.
+    package var resolver: (any RequestResolver)?
 
     /// Creates an empty router, which returns UNIMPLEMENTED for every path.
     let refusal: Refusal

@@ -57,6 +57,7 @@ package final class Features: Sendable {
         var jobs: [@Sendable () async -> Void] = []
         var log: RateLimitedLogger { RateLimitedLogger(logger) }
         router.gate = { call in context.admit(call) }
+        router.resolver = CaseNumberResolver(context: context)
         router.messageBytesMax = Self.requestBytesMax
 
         let assignments = Assignments(context: context, coordinator: coordinator)

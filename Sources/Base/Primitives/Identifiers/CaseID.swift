@@ -79,7 +79,7 @@ public struct CaseID: RawRepresentable, Hashable, Comparable, Sendable, CustomSt
         do { try self.init(parsing: text) } catch { return nil }
     }
 
-    /// Parses the text form. Because ids are dictated by phone, it accepts lower case, reads I and
+    /// Parses the text form. Because people may type an id, it accepts lower case, reads I and
     /// L as 1 and O as 0, and skips hyphens and spaces.
     public init(parsing text: String) throws(CaseIDError) {
         // Avoid allocating an array, because every call on a case parses an id.

@@ -46,9 +46,16 @@ public protocol ProtoMessage: ProtoValue {
 public protocol CallMessage: ProtoMessage, Sendable {
     /// Creates a message with no field set.
     init()
+
+    /// Passes every field that names a case to `visit`, as the text that was sent. Only the
+    /// messages of clients' requests do so.
+    mutating func visitCaseIDs(_ visit: (inout String) -> Void)
 }
 
 extension CallMessage {
+    /// Does nothing, for a message that names no case.
+    @inlinable public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {}
+
     /// Creates a message, and sets its fields in `fill`.
     @inlinable public static func with<Failure>(
         _ fill: (inout Self) throws(Failure) -> Void

@@ -1143,3 +1143,143 @@ extension Widget {
         try LimitCheck.time(self.keyMadeAtMs, "key_made_at")
     }
 }
+
+extension CaseLink {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension CreateRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        for index in self.links.indices { self.links[index].visitCaseIDs(visit) }
+    }
+}
+
+extension DeskRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension DraftRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension ExecuteRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+        if case .link(var value)? = self.action {
+            value.visitCaseIDs(visit)
+            self.action = .link(value)
+        }
+        if case .merge(var value)? = self.action {
+            value.visitCaseIDs(visit)
+            self.action = .merge(value)
+        }
+    }
+}
+
+extension GetFileRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension GetRawRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension GetRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension HereRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension HistoryRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension MarkSeenRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension MentionableRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension MergeAction {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.intoText)
+    }
+}
+
+extension PreviewEmailRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension PreviewRedactionRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension ReadMentionRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension RetryMailsRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension SuggestRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension SummarizeRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension UploadRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension VerifyRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}
+
+extension WatchRequest {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
+    }
+}

@@ -759,7 +759,7 @@ public struct SplitAction: Hashable, Sendable, CallMessage {
 
 /// The arguments for merging a case into another one.
 public struct MergeAction: Hashable, Sendable, CallMessage {
-    /// The ID of the case that goes on. It must not be closed. Required.
+    /// The ID or number of the case that goes on. It must not be closed. Required.
     package var intoText: String = ""
 
     public init() {}
@@ -774,7 +774,7 @@ public struct MergeAction: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "into"] }
 
-    /// The ID of the case that goes on. It must not be closed. Required.
+    /// The ID or number of the case that goes on. It must not be closed. Required.
     public var into: CaseID {
         get { CaseID(intoText) ?? .zero }
         set { intoText = newValue.description }

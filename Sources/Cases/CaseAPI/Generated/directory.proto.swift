@@ -1152,7 +1152,8 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
 public struct SavedReply: Hashable, Sendable, CallMessage {
     /// A unique name, at most 256 bytes. Required.
     public var name: String = ""
-    /// The text, at most 8,192 bytes. The desk replaces `{customer}`, `{first_name}` and `{agent}` with
+    /// The text, at most 8,192 bytes. The desk replaces `{number}` with the digits of the case's number,
+    /// and `{customer}`, `{first_name}` and `{agent}` with
     /// names. It may be empty if there are steps.
     public var text: String = ""
     /// The changes that go with the text.

@@ -35,7 +35,8 @@ public struct SearchRequest: Hashable, Sendable, CallMessage {
 
 /// A page of search results.
 public struct SearchResponse: Hashable, Sendable, CallMessage {
-    /// The matching cases, newest first. A page may be short or empty before the end.
+    /// The matching cases, newest first. A page may be short or empty before the end. If the whole
+    /// query is a case's number, that case comes first, in addition to the first page's hits.
     public var hits: [SearchHit] = []
     /// The token for the next page. Empty at the end.
     public var nextPageToken: String = ""

@@ -422,7 +422,7 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
     /// True if the case came above the widget's hourly limit, and waits in the trash for review. Don't
     /// promise a reply. Until then, `Send` and reads are refused with `visitor-limit`, `widget-cases`.
     public var suspended: Bool = false
-    /// The case's number.
+    /// The case's number. 0 from `Send`.
     public var number: CaseNumber = 0
 
     public init() {}

@@ -147,10 +147,13 @@ public struct WebhookChange: Hashable, Sendable, CallMessage {
     public var entries: [CaseEntry] = []
     /// True if the case and the entries are left out, because the receiver has answered with 413.
     public var truncated: Bool = false
+    /// The case's number.
+    public var number: CaseNumber = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(330, self.number)
         writer.plain(10, self.truncated)
         writer.repeated(9, self.entries)
         writer.optional(8, self.record)
@@ -174,9 +177,10 @@ public struct WebhookChange: Hashable, Sendable, CallMessage {
         self.record = try reader.optional(8)
         self.entries = try reader.repeated(9)
         self.truncated = try reader.plain(10)
+        self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 7: "url", 8: "record", 9: "entries", 10: "truncated"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "types", 4: "action", 5: "actor", 6: "status", 7: "url", 8: "record", 9: "entries", 10: "truncated", 330: "number"] }
 
     /// The case.
     public var caseID: CaseID? {
@@ -201,6 +205,8 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
     public var status: UInt32
     /// The reason why the attempt failed. Empty if the event was delivered.
     public var problem: String
+    /// The case's number. 0 for a test.
+    public var caseNumber: CaseNumber
 
     public init(
         eventID: String = "",
@@ -209,7 +215,8 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         at: Int64 = 0,
         attempt: UInt32 = 0,
         status: UInt32 = 0,
-        problem: String = ""
+        problem: String = "",
+        caseNumber: CaseNumber = 0
     ) {
         self.eventID = eventID
         self.type = type
@@ -218,9 +225,11 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         self.attempt = attempt
         self.status = status
         self.problem = problem
+        self.caseNumber = caseNumber
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(330, self.caseNumber)
         writer.plain(7, self.problem)
         writer.plain(6, self.status)
         writer.plain(5, self.attempt)
@@ -238,6 +247,7 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         self.attempt = try reader.plain(5)
         self.status = try reader.plain(6)
         self.problem = try reader.plain(7)
+        self.caseNumber = try reader.plain(330)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
@@ -248,10 +258,11 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
         guard left.attempt == right.attempt else { return false }
         guard left.status == right.status else { return false }
         guard left.problem.hasSameBytes(as: right.problem) else { return false }
+        guard left.caseNumber == right.caseNumber else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "event_id", 2: "type", 3: "case_id", 4: "at", 5: "attempt", 6: "status", 7: "problem"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "event_id", 2: "type", 3: "case_id", 4: "at", 5: "attempt", 6: "status", 7: "problem", 330: "case_number"] }
 }
 
 /// Has no fields.

@@ -873,6 +873,7 @@ field WebhookChange 7 url url string plain
 field WebhookChange 8 record case Case optional
 field WebhookChange 9 entries entries Entry repeated
 field WebhookChange 10 truncated truncated bool plain
+field WebhookChange 330 number number uint64 plain
 field WebhookDelivery 1 event_id eventId string plain
 field WebhookDelivery 2 type type string plain
 field WebhookDelivery 3 case_id caseId string plain
@@ -880,6 +881,7 @@ field WebhookDelivery 4 at at int64 plain
 field WebhookDelivery 5 attempt attempt uint32 plain
 field WebhookDelivery 6 status status uint32 plain
 field WebhookDelivery 7 problem problem string plain
+field WebhookDelivery 330 case_number caseNumber uint64 plain
 field ListWebhooksResponse 1 webhooks webhooks Webhook repeated
 field PutWebhookRequest 1 idempotency_key idempotencyKey string plain
 field PutWebhookRequest 2 webhook webhook Webhook plain

@@ -286,7 +286,7 @@ extension CaseRecord {
     /// Removes the case's own copies of a redacted message, or of redacted words.
     mutating func apply(_ redaction: EntryRedaction) {
         mask(redaction.recordTexts)
-        if redaction.clearsTitle { title = "Case \(id)" }
+        if redaction.clearsTitle { title = "Case \(number)" }
         if redaction.clearsPreview { lastMessage?.text = "" }
         if redaction.cancelsReply, undelivered > 0 { undelivered -= 1 }
         if redaction.attachment == 0, draftEntry == redaction.entry { draftEntry = 0 }

@@ -13,15 +13,19 @@ package struct ShardFacts: Hashable, Sendable {
     package var service: [QueueID: QueueService]
     /// The effects of a `redact` command, which depend on the case's history.
     package var redaction: EntryRedaction?
+    /// The number for a newly created case.
+    package var newNumber: CaseNumber
 
     package init(
         ownerIsGone: Bool = false,
         candidateIsGone: Bool = false,
-        service: [QueueID: QueueService] = [:]
+        service: [QueueID: QueueService] = [:],
+        newNumber: CaseNumber = .first
     ) {
         self.ownerIsGone = ownerIsGone
         self.candidateIsGone = candidateIsGone
         self.service = service
+        self.newNumber = newNumber
     }
 }
 

@@ -174,6 +174,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// Ends a person's mention, if its note is at or before the entry `through`. This is no change of
     /// the case: it gets no new version and no history entry. Returns 1 if there was such a mention.
     case readMention(CaseID, by: PrincipalID, through: UInt64)
+    /// Gives no case number up to this one any more. Sent by a restore.
+    case skipNumbers(CaseNumber)
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -203,6 +205,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case .onProfile: 130
         case .eraseProfile: 131
         case .readMention: 240
+        case .skipNumbers: 233
         }
     }
 
@@ -343,6 +346,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(240, since: end)
+        case .skipNumbers(let value233):
+            writer.put(233, value233)
         }
     }
 
@@ -464,6 +469,8 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             self = .readMention(try reader.plain(1), by: try reader.plain(2), through: try reader.plain(3))
             try reader.leave(outer)
             try reader.advance()
+        case 233:
+            self = .skipNumbers(try reader.take())
         default: throw reader.unexpected
         }
     }
@@ -496,6 +503,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.onProfile(let left1, let left2), .onProfile(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.eraseProfile(let left131), .eraseProfile(let right131)): return left131 == right131
         case (.readMention(let left1, let left2, let left3), .readMention(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3 == right3
+        case (.skipNumbers(let left233), .skipNumbers(let right233)): return left233 == right233
         default: return true
         }
     }

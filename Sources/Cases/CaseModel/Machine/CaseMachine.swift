@@ -45,7 +45,7 @@ package enum CaseMachine {
                 guard record == nil else { throw .alreadyDone(action: command.action.name) }
                 guard let newID else { throw .missing(field: "id") }
                 let events = try create(
-                    new.settlingSpam(),
+                    new.settlingSpam().filling(facts.newNumber, by: command.actor),
                     command,
                     id: newID,
                     at: at,

@@ -25,7 +25,8 @@ package final class CaseStep: Equatable, Sendable {
             status: record.status,
             owner: record.owner,
             at: audit.at,
-            notMentioned: audit.action == .note ? events.names(Interaction.notMentioned) : []
+            notMentioned: audit.action == .note ? events.names(Interaction.notMentioned) : [],
+            number: record.number
         )
     }
 
@@ -122,7 +123,7 @@ extension CaseMachine {
         newID: CaseID?,
         _ facts: ShardFacts
     ) -> CaseStep {
-        guard let start = before ?? beginning(events, id: newID, at: at) else {
+        guard let start = before ?? beginning(events, id: newID, facts.newNumber, at: at) else {
             preconditionFailure("decide creates only from nothing, with an id")
         }
         var after = start.applying(
@@ -145,9 +146,12 @@ extension CaseMachine {
     private static func beginning(
         _ events: [CaseEvent],
         id: CaseID?,
+        _ number: CaseNumber,
         at: Timestamp
     ) -> CaseRecord? {
         guard let id, case .created(let new)? = events.first else { return nil }
-        return .beginning(new, id: id, at: at)
+        var record = CaseRecord.beginning(new, id: id, at: at)
+        record.number = number
+        return record
     }
 }

@@ -76,7 +76,8 @@ package struct MergedComment: Sendable {
                 id: source.id,
                 version: source.version,
                 status: source.status,
-                at: receipt.at
+                at: receipt.at,
+                number: source.number
             )
             next = .done(.success(own))
         case .failure(.wrongStatus), .failure(.notFound):

@@ -96,7 +96,7 @@ extension [NamedValue] {
 
 extension CaseRecord {
     /// The title as people outside the help desk may read it.
-    package var publicTitle: String { isTitleInternal ? "Case \(id)" : title }
+    package var publicTitle: String { isTitleInternal ? "Case \(number)" : title }
 
     /// The case as its requester may read it.
     package func redactedForRequester() -> CaseRecord {

@@ -26,6 +26,24 @@ package struct ShardReader {
         try CaseTable.load(id, sql)?.record
     }
 
+    /// Returns the live, ended or archived case with this number.
+    package func record(numbered number: CaseNumber) throws(StoreError) -> CaseRecord? {
+        let select = """
+            SELECT record FROM cases WHERE number = ?1
+            UNION ALL SELECT record FROM archived WHERE number = ?1
+            """
+        return try sql.first(select, number.rawValue) { try $0.value(0, as: CaseRecord.self) }
+    }
+
+    /// Returns a case's number, without decoding its record.
+    package func number(of id: CaseID) throws(StoreError) -> CaseNumber? {
+        let select = """
+            SELECT number FROM cases WHERE id = ?1
+            UNION ALL SELECT number FROM archived WHERE id = ?1
+            """
+        return try sql.first(select, id) { CaseNumber(rawValue: $0.bits(0)) }
+    }
+
     /// Returns when the shard's earliest timer is due. The coordinator must fire it at that time.
     package func nextDueAt() throws(StoreError) -> Timestamp? {
         try TimerTable(sql: sql).first()

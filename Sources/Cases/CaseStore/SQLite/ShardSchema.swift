@@ -15,6 +15,7 @@ enum ShardSchema {
     /// The columns of `cases` and `archived`.
     private static let caseColumns = """
         id INTEGER PRIMARY KEY,
+        number INTEGER NOT NULL,
         status INTEGER NOT NULL,
         priority INTEGER NOT NULL,
         channel INTEGER NOT NULL,
@@ -61,9 +62,12 @@ enum ShardSchema {
             closed_queues BLOB NOT NULL,
             reservations_ended INTEGER NOT NULL,
             erased_index INTEGER NOT NULL,
-            suspended_size INTEGER NOT NULL
+            suspended_size INTEGER NOT NULL,
+            last_number INTEGER NOT NULL,
+            shard_count INTEGER NOT NULL
         );
         CREATE TABLE cases (\(caseColumns));
+        CREATE INDEX cases_number ON cases (number);
         CREATE INDEX cases_promised ON cases (promised_at, id) WHERE promised_at IS NOT NULL;
         CREATE INDEX cases_updated ON cases (updated_at, id);
         CREATE INDEX cases_waiting ON cases (queue, priority DESC, turn DESC, queued_at, id)
@@ -122,6 +126,7 @@ enum ShardSchema {
             queues BLOB NOT NULL
         );
         CREATE TABLE archived (\(caseColumns));
+        CREATE INDEX archived_number ON archived (number);
         CREATE INDEX archived_unread ON archived (owner, id) WHERE unread = 1;
         CREATE INDEX archived_updated ON archived (updated_at, id);
         CREATE INDEX archived_requested ON archived (requester, id);

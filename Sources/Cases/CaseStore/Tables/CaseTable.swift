@@ -41,6 +41,9 @@ private struct CaseColumn: Sendable {
     let value: @Sendable (StoredCase) -> Value
 
     static let all = [
+        CaseColumn(name: "number", isSteady: true) {
+            .integer(Int64(bitPattern: $0.record.number.rawValue))
+        },
         CaseColumn(name: "status") { .integer(Int64($0.record.status.rawValue)) },
         CaseColumn(name: "priority") { .integer(Int64($0.record.priority.rawValue)) },
         CaseColumn(name: "channel") { .integer(Int64($0.record.channel.rawValue)) },

@@ -58,6 +58,7 @@ extension ShardWriter {
         let stored = try command.target.flatMap { id throws(StoreError) in try load(id) }
         let time = memory.state.shardTime
         let newID = CaseID.next(after: memory.state.lastCaseID, at: time, in: shard)
+        if command.shardCount > 0 { memory.state.shardCount = command.shardCount }
         // A case that was just moved to another queue has no owner. Check its previous owner
         // instead, who gets the case back if the move is undone.
         let owner = stored?.record.owner ?? stored?.record.moved?.owner
@@ -65,7 +66,8 @@ extension ShardWriter {
         let facts = ShardFacts(
             ownerIsGone: isOwnerGone,
             candidateIsGone: memory.gone.contains(command.candidate),
-            service: memory.state.service
+            service: memory.state.service,
+            newNumber: memory.state.nextNumber(in: shard)
         )
         let step = CaseMachine.step(
             stored?.record,
@@ -107,6 +109,7 @@ extension ShardWriter {
             if stored == nil {
                 assert(step.record.id == newID, "a new case has the shard's next id")
                 memory.state.lastCaseID = newID
+                memory.state.lastNumber = step.record.number
             }
             let isErasure = step.events.contains { if case .erased = $0 { true } else { false } }
             if isErasure, let stored {

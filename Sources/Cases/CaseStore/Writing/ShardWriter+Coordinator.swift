@@ -82,6 +82,9 @@ extension ShardWriter {
             return try answer(count: try markSeen(id, through: number) ? 1 : 0, more: false)
         case .raiseVersion:
             return try answer(count: 0, more: false)
+        case .skipNumbers(let number):
+            memory.state.lastNumber = max(memory.state.lastNumber, number)
+            return try answer(count: 0, more: false)
         case .eraseProfile(let id):
             return try answer(count: try eraseProfile(id) ? 1 : 0, more: false)
         case .onCase, .claim, .recordClaim, .onProfile:

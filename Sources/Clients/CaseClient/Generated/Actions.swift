@@ -271,11 +271,10 @@ extension CaseOperation {
     }
 
     /// Link a case to another one.
-    public static func link(_ kind: LinkKind, to caseID: CaseID, number: CaseNumber = 0) -> CaseOperation {
+    public static func link(_ kind: LinkKind, to caseID: CaseID) -> CaseOperation {
         CaseOperation(.link(.with {
             $0.kind = kind
             $0.caseID = caseID
-            $0.number = number
         }))
     }
 
@@ -394,7 +393,7 @@ extension CaseOperation {
         case "link":
             guard let kind = LinkKind(label: value("kind")) else { return nil }
             guard let caseID = CaseID(value("case_id")) else { return nil }
-            self = .link(kind, to: caseID, number: CaseNumber(value("number")) ?? 0)
+            self = .link(kind, to: caseID)
         case "mark-sender":
             guard let kind = SenderKind(label: value("kind")) else { return nil }
             self = .markSender(value("address"), as: kind)

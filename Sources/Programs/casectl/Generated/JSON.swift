@@ -53,7 +53,8 @@ extension Case: JSONConvertible {
             "visitor": visitor,
             "call": call,
             "call_count": callCount,
-            "needs_call_back": needsCallBack
+            "needs_call_back": needsCallBack,
+            "number": number
         ]
     }
 }
@@ -93,7 +94,8 @@ extension CaseLink: JSONConvertible {
     var json: JSONValue {
         [
             "kind": kind.label,
-            "id": caseIDText
+            "id": caseIDText,
+            "number": JSONValue.optional(number)
         ]
     }
 }
@@ -335,7 +337,8 @@ extension Receipt: JSONConvertible {
             "key": JSONValue.optional(idempotencyKey),
             "not_mentioned": JSONValue.optional(notMentioned),
             "blocked_sender": JSONValue.optional(blockedSender),
-            "unblocked_sender": JSONValue.optional(unblockedSender)
+            "unblocked_sender": JSONValue.optional(unblockedSender),
+            "number": number
         ]
     }
 }
@@ -596,7 +599,8 @@ extension SubmitResponse: JSONConvertible {
             "outcome": outcome.label,
             "duplicate": duplicate,
             "key": externalKey,
-            "status": status.label
+            "status": status.label,
+            "number": JSONValue.optional(number)
         ]
     }
 }
@@ -607,7 +611,8 @@ extension VisitorReceipt: JSONConvertible {
             "id": caseIDText,
             "version": version,
             "token": JSONValue.optional(token),
-            "suspended": suspended
+            "suspended": suspended,
+            "number": JSONValue.optional(number)
         ]
     }
 }

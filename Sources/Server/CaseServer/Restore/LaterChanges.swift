@@ -16,6 +16,8 @@ struct LaterChanges {
     private(set) var claims: [GroupID: [(digest: [UInt8], caseID: CaseID)]] = [:]
     /// The erasures of the backup's lists, and those that the latest state shows.
     private(set) var erasures = ErasedCases()
+    /// The highest case number in the latest state.
+    private(set) var lastNumber = CaseNumber.zero
     private(set) var damage: [String] = []
 
     init() {}
@@ -52,6 +54,7 @@ struct LaterChanges {
                 guard let shard = group.shard else { return }
                 progress("reading the later changes of \(group)")
                 let store = try ShardStore(at: location, shard: shard, configuration: .forScans)
+                lastNumber = max(lastNumber, store.state.lastNumber)
                 claims[group] = try store.read { reader throws(StoreError) in
                     try reader.claims(since: restorer.time)
                 }
@@ -65,7 +68,7 @@ struct LaterChanges {
                 )
             }
             damage.append(
-                "\(found). So an email that is read again may lack its old number, or bring an erased case back"
+                "\(found). So an email that is read again may lack its old ID, or bring an erased case back"
             )
         }
     }

@@ -30,6 +30,8 @@ extension Restore {
     /// The name of a token file that is created when a backup is restored read-only. The token
     /// grants read access to all cases.
     package static let readerToken = "reader.token"
+    /// The case numbers that a restore leaves out, for the cases that no backup has seen.
+    private static let numbersSkipped: UInt64 = 100_000
 
     func install(_ outcome: Outcome) throws -> RestoreReport {
         let system = try SystemMachine(
@@ -39,10 +41,9 @@ extension Restore {
             throw BackupError("\(directory.path) holds no cluster's data")
         }
         let members = [member(outcome, system.state)]
-        let shards = try Placement.spread(
-            shardCount: system.state.shardCount,
-            over: members.map(\.id)
-        ).map { try prepare($0, outcome, system.state) }
+        let targets = Placement.spread(shardCount: system.state.shardCount, over: members.map(\.id))
+        let skipped = try lastSkippedNumber(targets.map(\.shard), outcome)
+        let shards = try targets.map { try prepare($0, outcome, system.state, skipping: skipped) }
         let missing = shards.filter(\.isMissing).map { "\($0.target.shard)" }
         guard missing.isEmpty || outcome.acceptsMissingShards else {
             throw BackupError(
@@ -172,12 +173,26 @@ extension Restore {
         )
     }
 
+    /// Returns the number after which the new cluster's cases begin. Customers hold numbers that the
+    /// restored data lacks. All shards get the same, because a lost shard's own count is unknown.
+    private func lastSkippedNumber(_ shards: [ShardID], _ outcome: Outcome) throws -> CaseNumber {
+        var highest = max(CaseNumber.first, outcome.later.lastNumber)
+        for shard in shards {
+            let location = directory.location(of: GroupID(shard: shard), in: storePath)
+            let store = try ShardStore(at: location, shard: shard, configuration: .forScans)
+            highest = max(highest, store.state.lastNumber)
+            try store.close()
+        }
+        return CaseNumber(rawValue: highest.rawValue + Self.numbersSkipped)
+    }
+
     /// Sets a restored shard's new voters. Erasures and redactions from after the restore point are
     /// repeated.
     private func prepare(
         _ target: ShardTarget,
         _ outcome: Outcome,
-        _ system: SystemState
+        _ system: SystemState,
+        skipping skipped: CaseNumber
     ) throws -> (
         target: ShardTarget, state: ShardState, erased: [CaseID], lacking: [CaseID], isMissing: Bool
     ) {
@@ -196,7 +211,7 @@ extension Restore {
                 try RestoreNotes.lostFile(file, of: id, in: reader, system)
             }.map { (caseID: id, command: $0) }
         }
-        let numbers = (outcome.later.claims[group] ?? []).flatMap {
+        let former = (outcome.later.claims[group] ?? []).flatMap {
             FormerCases.commands(for: $0.digest, in: $0.caseID, isErased: gone.contains($0.caseID))
         }
         let erased = try outcome.later.erasures.ids.filter { id in
@@ -213,8 +228,9 @@ extension Restore {
                 && store.read { reader throws(StoreError) in try reader.isUndone(past) }
         }
         let reason = "It was erased after the time to which the cluster was restored."
+        let start: [ShardCommand] = [.raiseVersion(system.clusterVersion), .skipNumbers(skipped)]
         let erasures: [ShardCommand] =
-            [.raiseVersion(system.clusterVersion)] + notes.map(\.command) + numbers
+            start + notes.map(\.command) + former
             + erased.map { Self.command(.erase(reason: reason), on: $0, key: "\($0)") }
         let commands =
             erasures + profiles.map { ShardCommand.eraseProfile($0) }

@@ -17,6 +17,8 @@ enum ShardQuestion {
         5: ListCases.self,
         6: CountCases.self,
         8: ReadRecord.self,
+        330: ReadNumbered.self,
+        331: ReadNumbers.self,
         9: ReadKey.self,
         10: ReadClaim.self,
         11: ReadContactLines.self,
@@ -58,6 +60,8 @@ extension GetRawMessage { static let fieldNumber: UInt64 = 4 }
 extension ListCases { static let fieldNumber: UInt64 = 5 }
 extension CountCases { static let fieldNumber: UInt64 = 6 }
 extension ReadRecord { static let fieldNumber: UInt64 = 8 }
+extension ReadNumbered { static let fieldNumber: UInt64 = 330 }
+extension ReadNumbers { static let fieldNumber: UInt64 = 331 }
 extension ReadKey { static let fieldNumber: UInt64 = 9 }
 extension ReadClaim { static let fieldNumber: UInt64 = 10 }
 extension ReadContactLines { static let fieldNumber: UInt64 = 11 }
@@ -641,6 +645,49 @@ package struct CountCases: Hashable, Sendable, ProtoMessage {
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.queries = try reader.repeated(1)
+    }
+}
+
+/// Reads the case with a number, if the caller may.
+package struct ReadNumbered: Hashable, Sendable, ProtoMessage {
+    package var caller: Actor
+    package var number: CaseNumber
+
+    package init(
+        caller: Actor,
+        number: CaseNumber
+    ) {
+        self.caller = caller
+        self.number = number
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.number)
+        writer.plain(1, self.caller)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.caller = try reader.plain(1)
+        self.number = try reader.plain(2)
+    }
+}
+
+/// Reads the numbers of cases, in the order of `ids`. An unknown case has 0.
+package struct ReadNumbers: Hashable, Sendable, ProtoMessage {
+    package var ids: [CaseID]
+
+    package init(
+        ids: [CaseID] = []
+    ) {
+        self.ids = ids
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.ids)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.ids = try reader.repeated(1)
     }
 }
 
@@ -1863,6 +1910,7 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
     package var at: Timestamp
     /// True if the case's customer is unverified.
     package var isUnverified: Bool
+    package var number: CaseNumber
 
     package init(
         recipient: PrincipalID,
@@ -1870,7 +1918,8 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
         title: String = "",
         reason: StaffNotification.Reason,
         at: Timestamp,
-        isUnverified: Bool = false
+        isUnverified: Bool = false,
+        number: CaseNumber
     ) {
         self.recipient = recipient
         self.caseID = caseID
@@ -1878,10 +1927,12 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
         self.reason = reason
         self.at = at
         self.isUnverified = isUnverified
+        self.number = number
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(350, self.isUnverified)
+        writer.plain(330, self.number)
         writer.plain(5, self.at)
         writer.plain(4, self.reason)
         writer.plain(3, self.title)
@@ -1895,6 +1946,7 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
         self.title = try reader.plain(3)
         self.reason = try reader.plain(4)
         self.at = try reader.plain(5)
+        self.number = try reader.plain(330)
         self.isUnverified = try reader.plain(350)
     }
 
@@ -1905,6 +1957,7 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
         guard left.reason == right.reason else { return false }
         guard left.at == right.at else { return false }
         guard left.isUnverified == right.isUnverified else { return false }
+        guard left.number == right.number else { return false }
         return true
     }
 }

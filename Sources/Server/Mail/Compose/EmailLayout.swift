@@ -38,6 +38,8 @@ package struct EmailLayout: Sendable {
     /// The code for the HTML's `lang`, such as `sv`.
     package var languageCode: String
     package var blocks: [Block]
+    /// Follows the company's name in the footer, such as a case's number. May be empty.
+    package var reference = ""
     /// The last line, such as a case's tag. May be empty.
     package var footer = ""
     /// The index, among the email's files, of the first file of a quoted message.
@@ -48,7 +50,8 @@ package struct EmailLayout: Sendable {
     }
 
     private var footerLines: String {
-        [company, footer].filter { !$0.isEmpty }.joined(separator: "\n")
+        let sender = [company, reference].filter { !$0.isEmpty }.joined(separator: " · ")
+        return [sender, footer].filter { !$0.isEmpty }.joined(separator: "\n")
     }
 
     // MARK: Text

@@ -52,6 +52,9 @@ package struct IncomingContact: Equatable, Sendable {
     /// The case ID found in the mail's subject or in the chat or call record. Its check character
     /// is valid. The ID is only a hint and grants no access to the case.
     package var caseIDHint: CaseID?
+    /// The case number in a call record. An email or a chat never has one: anybody can write those,
+    /// and a number can be guessed.
+    package var caseNumberHint: CaseNumber?
     /// Whether a program wrote the message. A person's reply through a mailing list does not count
     /// as automatic.
     package var automatic: AutomaticKind

@@ -14,7 +14,7 @@ package enum FormerCases: String {
     case reached = "former"
     /// The same, if that case was erased.
     case erased
-    /// From an undone case's number to the case that stands for it now.
+    /// From an undone case's ID to the case that stands for it now.
     case successor
 
     fileprivate var channel: PrincipalID { PrincipalID(IdempotencyScope.channelPrefix + rawValue) }
@@ -37,7 +37,7 @@ package enum FormerCases: String {
 }
 
 extension ServiceContext {
-    /// Returns the key for facts about an email or a number, and the shard of that email's own claim.
+    /// Returns the key for facts about an email or an ID, and the shard of that email's own claim.
     private func place(of name: String) -> (key: String, GroupRoute<ShardMachine>) {
         let email = PrincipalID(IdempotencyScope.channelPrefix + IncomingContact.Way.email.rawValue)
         let scope = IdempotencyScope(
@@ -52,7 +52,7 @@ extension ServiceContext {
         )
     }
 
-    /// `name` is a Message-ID, or for `.successor` a case's number.
+    /// `name` is a Message-ID, or for `.successor` a case's ID.
     func find(_ kind: FormerCases, of name: String) async throws -> CaseID? {
         guard system.machine.version.state.restoration != nil else { return nil }
         let (key, shard) = place(of: name)

@@ -44,7 +44,7 @@ package enum RestoreNotes {
         let warning = t(
             "This case may have been answered already. Its email was read again after a restore from a backup, and later replies and notes are missing here. Check the mailbox's Sent folder before you act."
         )
-        let text = old.map { warning + " " + t("Its number was \($0.description).") } ?? warning
+        let text = old.map { warning + " " + t("Its ID was \($0.description).") } ?? warning
         return note(
             text,
             on: id,

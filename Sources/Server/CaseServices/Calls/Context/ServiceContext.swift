@@ -156,6 +156,7 @@ package final class ServiceContext: Sendable {
         case .escalate(_, .queue(let queue), _):
             command.escalationQueue = version.state.queueFacts(queue)
         case .create(var new):
+            command.shardCount = UInt32(shards.count)
             command.setsPending = new.sendsMessage
             if let limit = version.state.assistantLimit(for: new, by: actor) {
                 new.assistantLimit = limit

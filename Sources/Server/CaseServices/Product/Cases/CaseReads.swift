@@ -24,11 +24,17 @@ protocol CaseRead: ShardQuery where Answer: CallMessage {
     static func finish(_ answer: inout Answer, _ state: SystemState)
     /// Adds what this node has heard of a live chat to the response for staff.
     static func add(_ hints: HintBoard, to answer: inout Answer)
+    /// Returns the other cases that the response names. Their own shards know their numbers.
+    static func otherCases(in answer: Answer) -> [CaseID]
+    /// Adds the numbers of `otherCases` to the response.
+    static func add(numbers: [CaseID: CaseNumber], to answer: inout Answer)
 }
 
 extension CaseRead {
     static func finish(_ answer: inout Answer, _ state: SystemState) {}
     static func add(_ hints: HintBoard, to answer: inout Answer) {}
+    static func otherCases(in answer: Answer) -> [CaseID] { [] }
+    static func add(numbers: [CaseID: CaseNumber], to answer: inout Answer) {}
 }
 
 /// All single-case queries that clients can call.
@@ -115,6 +121,14 @@ extension GetCase: CaseRead {
 }
 
 extension GetCase {
+    static func otherCases(in answer: Case) -> [CaseID] { answer.links.map(\.caseID) }
+
+    static func add(numbers: [CaseID: CaseNumber], to answer: inout Case) {
+        for (index, link) in answer.links.enumerated() {
+            answer.links[index].number = numbers[link.caseID] ?? .zero
+        }
+    }
+
     static func add(_ hints: HintBoard, to answer: inout Case) {
         guard answer.chat?.isLive == true, let id = CaseID(answer.idText) else { return }
         answer.chat?.hasLeft = hints.hasLeft(id)
@@ -144,6 +158,17 @@ extension Case {
 }
 
 extension GetHistory {
+    static func otherCases(in answer: HistoryResponse) -> [CaseID] {
+        answer.entries.compactMap(\.otherCase)
+    }
+
+    static func add(numbers: [CaseID: CaseNumber], to answer: inout HistoryResponse) {
+        for (index, entry) in answer.entries.enumerated() {
+            guard let other = entry.otherCase else { continue }
+            answer.entries[index].otherNumber = numbers[other] ?? .zero
+        }
+    }
+
     static func finish(_ answer: inout HistoryResponse, _ state: SystemState) {
         for index in answer.entries.indices {
             answer.entries[index].translateUsualText(state)

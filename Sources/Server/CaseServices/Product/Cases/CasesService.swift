@@ -306,14 +306,34 @@ struct CasesService: Sendable {
                         return readSuccessor(of: id, request, reply, or: error, handler(Query.self))
                     }
                     let guidance = context.guidance(shard).merging(consistency.guidance)
-                    reply.answer(result, metadata: guidance) { response in
-                        var response = response
-                        Query.finish(&response, context.system.machine.state)
-                        if actor.role != .requester { Query.add(context.hints, to: &response) }
-                        return response
+                    switch result {
+                    case .failure(let error): reply.fail(RPCStatus(error))
+                    case .success(let answer):
+                        complete(Query.self, answer, for: actor, reply, guidance)
                     }
                 }
             }
+        }
+    }
+
+    /// Adds the parts that the case's shard does not have, and responds.
+    private func complete<Query: CaseRead>(
+        _ query: Query.Type,
+        _ answer: Query.Answer,
+        for actor: Actor,
+        _ reply: MessageReply<Query.Answer>,
+        _ guidance: RPCMetadata
+    ) {
+        var response = answer
+        Query.finish(&response, context.system.machine.state)
+        if actor.role != .requester { Query.add(context.hints, to: &response) }
+        let others = Query.otherCases(in: response)
+        guard !others.isEmpty else { return reply.complete(response, metadata: guidance) }
+        let unnumbered = response
+        Task {
+            var numbered = unnumbered
+            Query.add(numbers: await context.numbers(of: others), to: &numbered)
+            reply.complete(numbered, metadata: guidance)
         }
     }
 }

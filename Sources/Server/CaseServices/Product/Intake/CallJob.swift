@@ -247,6 +247,7 @@ struct CallJob: Sendable {
     private func response(_ record: CaseRecord, _ outcome: SubmitOutcome) -> SubmitResponse {
         .with {
             ($0.caseIDText, $0.outcome) = (record.id.description, outcome)
+            $0.number = record.number
             ($0.externalKey, $0.status) = (job.key, record.status)
         }
     }

@@ -150,7 +150,7 @@ extension IntakeJob {
         // A new Cc recipient gets the earlier messages. A case's number and a From that anybody can
         // forge must not be enough to become one.
         if contact.origin?.proof != .proved,
-            hints.contains(record.id) || !chain.isEmpty || isByFormerNumber,
+            hints.contains(record.id) || !chain.isEmpty || isByFormerID,
             answered(on: record.id).isEmpty
         {
             let known = record.copies.map { $0.lowercased() }

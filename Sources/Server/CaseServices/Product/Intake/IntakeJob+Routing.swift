@@ -24,7 +24,7 @@ extension IntakeJob {
         for hint in hints {
             if let record = try await read(hint) { return record }
             if let now = try await context.find(.successor, of: "\(hint)") {
-                isByFormerNumber = true
+                isByFormerID = true
                 return try await read(now)
             }
         }

@@ -23,8 +23,8 @@ struct IntakeJob: Sendable {
     var key: String
     /// True if the mail is read a second time, after a restore.
     var isReread = false
-    /// True if the mail reaches its case by the number that the case had before a restore.
-    var isByFormerNumber = false
+    /// True if the mail reaches its case by the ID that the case had before a restore.
+    var isByFormerID = false
     /// False if the caller chose the queue.
     var isRoutedByAddress = true
     /// Another queue's case with the same email. If set, the email creates a case that links to it.
@@ -139,6 +139,7 @@ struct IntakeJob: Sendable {
         case .success(.created(let receipt)):
             return .with {
                 $0.caseIDText = receipt.id.description
+                $0.number = receipt.number
                 $0.outcome = .created
                 $0.externalKey = key
                 $0.status = receipt.status
@@ -181,6 +182,7 @@ struct IntakeJob: Sendable {
         let record = try await read(id)
         return SubmitResponse.with {
             $0.caseIDText = id.description
+            $0.number = record?.number ?? .zero
             $0.outcome = outcome
             $0.duplicate = duplicate
             $0.externalKey = key

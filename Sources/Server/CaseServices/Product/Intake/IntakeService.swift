@@ -70,7 +70,13 @@ struct IntakeService: Sendable {
         }
         let (contact, kept) = try await parse(data, as: way)
         if way == .call {
-            return try await take(record: contact, raw: kept, queue: request.queue, from: actor)
+            var call = contact
+            if let number = contact.caseNumberHint {
+                // The caller acts for the phone system, whatever cases they may read themselves.
+                let reader = Actor(id: actor.id, role: .intake)
+                call.caseIDHint = try await context.record(numbered: number, for: reader)?.id
+            }
+            return try await take(record: call, raw: kept, queue: request.queue, from: actor)
         }
         return try await take(
             contact,

@@ -82,6 +82,7 @@ struct EmailComposer {
         // The tag stays out of the subject, because Gmail begins a new conversation when the
         // subject changes.
         layout.footer = OutgoingMail.tag(of: record.id, t)
+        layout.reference = t("Case \(record.number.description)")
         layout.firstQuotedFile = mail.attachments.count { !$0.isRedacted }
         email.setBody(layout)
         return email
@@ -119,7 +120,7 @@ struct EmailComposer {
             return names.company.isEmpty
                 ? t("Your message to us") : t("Your message to \(names.company)")
         }
-        return record.isTitleInternal ? t("Case \(record.id.description)") : record.title
+        return record.isTitleInternal ? t("Case \(record.number.description)") : record.title
     }
 
     /// A shard knows neither the profile's language nor the company's, so its usual text is English.

@@ -131,6 +131,7 @@ struct EmailPreviews: Sendable {
                 at: now - .seconds(3_600)
             )
         )
+        message.record.number = .first
         guard request.acknowledgement else { return message }
         let company = settings.rules.acknowledgement
         let saved = isCompanys ? company : queue.overrides[.acknowledgementText]
@@ -140,7 +141,7 @@ struct EmailPreviews: Sendable {
             to: Greeting(name),
             from: state.companyName(for: queue.id),
             t
-        )
+        ).replacing("{number}", with: CaseNumber.first.digits)
         (message.isAnswer, message.solves, message.isAutomatic) = (false, false, true)
         message.answered = nil
         return message

@@ -3,8 +3,8 @@ import Mail
 import Primitives
 import Translations
 
-/// The email that tells a member of staff of their cases. It has only titles and links, because it
-/// leaves the desk's access rules behind.
+/// The email that tells a member of staff of their cases. It has only titles, numbers and links,
+/// because it leaves the desk's access rules behind.
 struct NotificationEmail {
     /// The beginning of the Message-ID, by which intake knows a reply.
     static let mark = "staff-notification-"
@@ -48,7 +48,8 @@ struct NotificationEmail {
     private func line(_ item: StaffNotification, _ t: Language) -> String {
         // A title must not add lines to the body or the header.
         let text = item.title.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-        let title = item.isUnverified ? t("\(text) (Unverified)") : text
+        let marked = item.isUnverified ? t("\(text) (Unverified)") : text
+        let title = "\(marked) \(item.number)"
         return switch item.reason {
         case .mentioned: t("You were mentioned: \(title)")
         case .assigned: t("Assigned to you: \(title)")

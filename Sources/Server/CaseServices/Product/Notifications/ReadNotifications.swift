@@ -51,7 +51,8 @@ extension ReadNotifications: ShardQuery {
                 title: record.title,
                 reason: $0.reason,
                 at: $0.at,
-                isUnverified: record.isUnverified
+                isUnverified: record.isUnverified,
+                number: record.number
             )
         }
     }

@@ -60,6 +60,13 @@ struct SearchService: Sendable {
             : []
         let next = try await fill(&response, query, plan, actor)
         response.customers = try await customers
+        // The digits may also be an order's number, so the other hits stay.
+        if let number = CaseNumber(request.query),
+            let record = try await context.record(numbered: number, for: actor), !record.isErased
+        {
+            response.hits.removeAll { $0.record.number == number }
+            if query.below == nil { response.hits.insert(SearchHit(record, [], nil), at: 0) }
+        }
         for index in response.hits.indices { response.hits[index].nameStaff(state) }
         if let next {
             // The cursor may name a matching case that the caller may not see, so it is sealed and

@@ -111,6 +111,7 @@ struct VisitorService: Sendable {
         }
         let id = created.id
         var receipt = VisitorReceipt.with { ($0.caseIDText, $0.version) = (id.description, 1) }
+        receipt.number = created.number
         if created.status == .deleted { receipt.suspended = try await record(id).isSuspended }
         if !request.form {
             receipt.token = try await access(to: id, for: first.visitor, in: first.widget.name)

@@ -75,14 +75,36 @@ final class WatchService: ShardListener {
 
     private func start(_ call: ServerStreamCall) {
         context.attempt(call.context) { [self] actor throws(WireError) in
-            try begin(call, actor)
+            var request = try decode(call.message)
+            guard CaseNumberResolver(context: context).hasAliases(in: &request) else {
+                return try begin(call, request, actor)
+            }
+            beginByNumber(call, request, actor)
         } orElse: { error in
             call.writer.finish(RPCStatus(error))
         }
     }
 
-    private func begin(_ call: ServerStreamCall, _ actor: Actor) throws(WireError) {
-        let request = try decode(call.message)
+    /// The router resolves only the requests of unary calls.
+    private func beginByNumber(_ call: ServerStreamCall, _ request: WatchRequest, _ actor: Actor) {
+        Task { [self] in
+            do {
+                let resolver = CaseNumberResolver(context: context)
+                let resolved = try await resolver.resolving(request, for: call.context)
+                try begin(call, resolved, actor)
+            } catch let error as WireError {
+                call.writer.finish(RPCStatus(error))
+            } catch {
+                call.writer.finish(RPCStatus(outcomeOf: error))
+            }
+        }
+    }
+
+    private func begin(
+        _ call: ServerStreamCall,
+        _ request: WatchRequest,
+        _ actor: Actor
+    ) throws(WireError) {
         guard request.gatherMs <= Self.gatherMillisecondsMax else {
             throw WireError.invalid("gather_ms", "must be at most \(Self.gatherMillisecondsMax)")
         }

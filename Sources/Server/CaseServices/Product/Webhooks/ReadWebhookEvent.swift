@@ -28,6 +28,7 @@ extension ReadWebhookEvent: ShardQuery {
         var event = WebhookEvent()
         event.timestamp = item.at.description
         (event.data.caseIDText, event.data.version) = (item.caseID.description, item.version)
+        event.data.number = try shard.number(of: item.caseID) ?? .zero
         func typed(_ types: [WebhookEventType]) -> Bool {
             event.data.types = types.map(\.rawValue)
             event.type = event.data.types.first { events.isEmpty || events.contains($0) } ?? ""
@@ -110,7 +111,7 @@ extension WebhookEvent {
         let t = Language.named(state.settings.language) ?? .english
         let kind = WebhookEventType(rawValue: type)
         let headline = kind?.title(t) ?? type
-        text = "\(headline): \(data.caseIDText)"
+        text = "\(headline): \(data.number)"
         guard var record = data.record else { return }
         var history = HistoryResponse.with { $0.entries = data.entries }
         GetCase.finish(&record, state)
@@ -119,8 +120,8 @@ extension WebhookEvent {
         let desk = state.settings.deskAddress
         if !desk.isEmpty { data.url = "\(desk)/desk/mine/\(data.caseIDText)" }
         let status = kind == .statusChanged ? data.status.map { " (\(t.word(for: $0)))" } : nil
-        text =
-            "\(headline)\(status ?? ""): “\(Self.inert(record.title))” \(desk.isEmpty ? data.caseIDText : data.url)"
+        let link = desk.isEmpty ? "" : " \(data.url)"
+        text = "\(headline)\(status ?? ""): “\(Self.inert(record.title))” \(data.number)\(link)"
     }
 
     /// Customers write titles. In a chat room, one must not call everybody or disguise a link.

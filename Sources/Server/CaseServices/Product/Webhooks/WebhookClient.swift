@@ -50,7 +50,8 @@ struct WebhookClient: Sendable {
             eventID: event.id,
             type: event.type,
             caseID: event.data.caseIDText,
-            attempt: attempt
+            attempt: attempt,
+            caseNumber: event.data.number
         )
         let shown = webhook.isTextOnly ? .with { $0.text = event.text } : event
         let body = APISchema.shared["WebhookEvent"].json(of: shown.encodedBytes)

@@ -33,7 +33,9 @@ enum CallParser {
         let subject = TextHygiene.line(record.subject ?? "", bytesMax: IntakeLimits.titleBytesMax)
         let fullText = TextHygiene.truncated(text(of: record), bytesMax: IntakeLimits.textBytesMax)
         let person = name ?? (customer == .withheld ? "Withheld number" : customer.text)
-        return IncomingContact(
+        let number = record.caseID.flatMap { CaseNumber($0) }
+        let caseID = number == nil ? record.caseID : nil
+        var contact = IncomingContact(
             record: bytes,
             channel: .call,
             id: id,
@@ -47,10 +49,12 @@ enum CallParser {
             title: IncomingContact.title(subject, text: "", name: person),
             text: fullText,
             sentAt: startedAt,
-            caseIDHint: try RecordReader.caseID(ifPresent: record.caseID, path: "caseID"),
+            caseIDHint: try RecordReader.caseID(ifPresent: caseID, path: "caseID"),
             locale: record.locale,
             details: try details(of: record, startedAt: startedAt)
         )
+        contact.caseNumberHint = number
+        return contact
     }
 
     /// Returns the summary followed by the transcript.

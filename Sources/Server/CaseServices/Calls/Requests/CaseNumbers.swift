@@ -1,0 +1,117 @@
+import CaseAPI
+import CaseModel
+import CaseRuntime
+import CaseStore
+import Primitives
+import RPC
+import RPCServer
+import ShardRuntime
+
+/// Replaces the case numbers in a request with IDs, so that handlers know only IDs.
+///
+/// A number can be guessed, so one whose case the caller may not read fails exactly as an unknown
+/// one does. An ID may get a more helpful refusal, such as the name of the case's team.
+struct CaseNumberResolver: RequestResolver {
+    let context: ServiceContext
+
+    func hasAliases(in request: inout some CallMessage) -> Bool {
+        var found = false
+        request.visitCaseIDs { found = found || CaseNumber($0) != nil }
+        return found
+    }
+
+    func resolving<Request: CallMessage>(
+        _ request: Request,
+        for call: RPCContext
+    ) async throws -> Request {
+        var request = request
+        var numbers: Set<CaseNumber> = []
+        request.visitCaseIDs { if let number = CaseNumber($0) { numbers.insert(number) } }
+        var ids: [CaseNumber: CaseID] = [:]
+        do {
+            let actor = try await context.authenticated(call, asAdmin: false)
+            // A mail server's or phone system's token may name any case by its ID, but can't list
+            // them. Counting through the numbers would be such a list.
+            guard actor.role != .intake else { throw WireError.notFound }
+            for number in numbers {
+                guard let record = try await context.record(numbered: number, for: actor) else {
+                    throw WireError.notFound
+                }
+                ids[number] = record.id
+            }
+        } catch let error as WireError {
+            throw RPCStatus(error)
+        }
+        request.visitCaseIDs { text in
+            if let number = CaseNumber(text), let id = ids[number] { text = id.description }
+        }
+        return request
+    }
+}
+
+extension ServiceContext {
+    /// Returns the case with this number. Nil if there is none, or if `actor` may not read it.
+    func record(numbered number: CaseNumber, for actor: Actor) async throws -> CaseRecord? {
+        let shard = shards[Int(number.shard(of: shards.count).rawValue)]
+        return try await query(ReadNumbered(caller: actor, number: number), of: shard)
+    }
+
+    /// Returns the numbers of cases. It leaves out those whose shard does not answer, because the
+    /// case that links to them must stay readable.
+    func numbers(of ids: [CaseID]) async -> [CaseID: CaseNumber] {
+        await withTaskGroup(of: [(CaseID, CaseNumber)].self) { group in
+            for ids in Dictionary(grouping: Set(ids), by: \.shard).values {
+                guard let shard = shard(of: ids[0]) else { continue }
+                group.addTask { [self] in
+                    // A number never changes, so any replica that has the case knows it.
+                    var found = await numbers(of: ids, in: shard, .stale(milliseconds: 0))
+                    if found.contains(.zero) {
+                        found = await numbers(of: ids, in: shard, .linearizable)
+                    }
+                    return Array(zip(ids, found))
+                }
+            }
+            var all: [CaseID: CaseNumber] = [:]
+            for await part in group {
+                for (id, number) in part { all[id] = number }
+            }
+            return all
+        }
+    }
+
+    private func numbers(
+        of ids: [CaseID],
+        in shard: GroupRoute<ShardMachine>,
+        _ consistency: ReadConsistency
+    ) async -> [CaseNumber] {
+        await withCheckedContinuation { waiter in
+            query(ReadNumbers(ids: ids), of: shard, consistency) { result in
+                switch result {
+                case .success(let numbers): waiter.resume(returning: numbers)
+                case .failure: waiter.resume(returning: [])
+                }
+            }
+        }
+    }
+}
+
+extension ReadNumbered: ShardQuery {
+    func read(_ shard: ShardReader) throws -> CaseRecord? {
+        guard let record = try shard.record(numbered: number) else { return nil }
+        return CaseMachine.maySee(caller, record) ? record : nil
+    }
+}
+
+extension ReadNumbers: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [CaseNumber] {
+        try ids.map { try shard.number(of: $0) ?? .zero }
+    }
+}
+
+extension CaseEntry {
+    /// The other case, if the entry links, merges or separates two cases.
+    var otherCase: CaseID? {
+        guard kind == .field, LinkKind(label: field) != nil else { return nil }
+        return CaseID(to.isEmpty ? from : to)
+    }
+}
