@@ -7,6 +7,7 @@ import RPC
 import Synchronization
 
 @_exported import struct Primitives.CaseID
+@_exported import struct Primitives.CaseNumber
 
 /// A thin client for a case cluster, with typed calls, safe retries and a feed that reconnects
 /// automatically.

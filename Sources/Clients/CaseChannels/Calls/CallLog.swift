@@ -9,7 +9,7 @@ package final class CallLog: Sendable {
     package enum Outcome: Sendable {
         /// The cluster has not stored the event yet.
         case waiting
-        case filed(CaseID)
+        case filed(CaseID, CaseNumber)
         /// The event is valid, but no case needs it.
         case ignored
         /// The reason is English, like all messages for programs.

@@ -126,7 +126,10 @@ final class CallRelay: Sendable {
                     voicemail: voicemail,
                     options: CaseCallOptions(token: token)
                 )
-                log.settle(line, as: response.caseID.map { .filed($0) } ?? .ignored)
+                log.settle(
+                    line,
+                    as: response.caseID.map { .filed($0, response.number) } ?? .ignored
+                )
                 return .success(response)
             } catch {
                 guard error.mayPass else {

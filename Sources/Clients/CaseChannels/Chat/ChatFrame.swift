@@ -77,7 +77,7 @@ struct ChatFrame: Component {
         return """
             <header><span class="avatar" aria-hidden="true"></span>\
             <div><h1 translate="no">\(company)</h1>\(program)\(now)<p id="later">\(later)</p>\
-            <p id="company" translate="no">\(company)</p></div>\
+            <p id="company" translate="no">\(company)</p></div><p id="number" translate="no"></p>\
             \(button("close", t("Close the chat"), .close, "hidden"))</header>
             """
     }

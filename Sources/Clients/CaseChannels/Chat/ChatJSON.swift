@@ -87,6 +87,8 @@ struct ChatArticle: Encodable {
 /// The facts of a case that decide which questions the frame asks.
 struct ChatStateEvent: ChatEvent {
     let type = "state"
+    /// The case's number as people read it, such as `#104217`.
+    let caseNumber: String
     let hasEnded: Bool
     let isMerged: Bool
     let hasAddress: Bool
@@ -98,6 +100,7 @@ struct ChatStateEvent: ChatEvent {
     let actions: [String]
 
     init(_ record: Case) {
+        caseNumber = record.number.description
         hasEnded = record.status == .closed || record.status == .archived
         isMerged = record.isMerged
         hasAddress = record.chat?.hasAddress == true

@@ -9,6 +9,8 @@ import WebPages
 struct WebFormReceipt: Encodable {
     /// Nil for a repeat whose case is not known.
     let `case`: String?
+    /// That case's number, such as 104217.
+    let number: UInt64?
     /// A sentence for the visitor.
     let message: String
 }
@@ -97,8 +99,8 @@ struct WebFormPage {
         return try Response(json: refusal, status: status)
     }
 
-    func thanks(caseID: CaseID?, isSuspended: Bool) -> Response {
-        let number = caseID.map {
+    func thanks(number: CaseNumber?, isSuspended: Bool) -> Response {
+        let number = number.map {
             "<p>\(t.markup("Your case number is \("<b>\($0)</b>" as HTML)."))</p>" as HTML
         }
         let content: HTML = """

@@ -32,7 +32,7 @@ extension ChannelRoutes {
             if let error, error.code == .notFound { return failure(error, on: page) }
             let query = try FormValues(query: request)
             let thanks = page.thanks(
-                caseID: CaseID(query["case"]),
+                number: CaseNumber(query["number"]),
                 isSuspended: !query["suspended"].isEmpty
             )
             return thanks.shared(with: request, by: page.widget)
@@ -177,10 +177,12 @@ extension ChannelRoutes {
         let (id, isSuspended) = (receipt.map { "\($0.caseID)" }, receipt?.suspended == true)
         guard !page.isForScript else {
             let words = page.confirmation(isSuspended: isSuspended)
-            return try Response(json: WebFormReceipt(case: id, message: words))
+            let number = receipt?.number.rawValue
+            return try Response(json: WebFormReceipt(case: id, number: number, message: words))
         }
         if page.widget.lists(message.next) { return .redirect(to: message.next) }
-        let query = id.map { "?case=\($0)" + (isSuspended ? "&suspended=yes" : "") } ?? ""
+        let flag = isSuspended ? "&suspended=yes" : ""
+        let query = receipt.map { "?case=\($0.caseID)&number=\($0.number.digits)\(flag)" } ?? ""
         return .redirect(to: "\(page.path)/sent\(query)")
     }
 

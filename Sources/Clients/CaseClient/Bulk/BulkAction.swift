@@ -2,9 +2,10 @@ import CaseAPI
 
 /// The change that a bulk action makes to each of its cases.
 public enum BulkAction: Sendable, Hashable {
-    /// Replies to each customer, and then runs the steps. `{customer}`, `{first_name}` and `{agent}`
-    /// are filled in for each case. With an empty text only the steps run, which is the way to
-    /// resolve, tag, prioritise or transfer. With `keepOpen`, a reply does not set the case to pending.
+    /// Replies to each customer, and then runs the steps. `{customer}`, `{first_name}`, `{agent}` and
+    /// `{number}` are filled in for each case. With an empty text only the steps run, which is the way
+    /// to resolve, tag, prioritise or transfer. With `keepOpen`, a reply does not set the case to
+    /// pending.
     case macro(text: String, steps: MacroSteps = MacroSteps(), keepOpen: Bool = false)
     /// Writes an internal note.
     case note(String)

@@ -207,7 +207,7 @@ struct BulkRun: Sendable {
             customer = try await cases.client.customers.greeting(for: record, options: options)
         }
         let agent = me.displayName.isEmpty ? me.name : me.displayName
-        return reply.text(customer: customer, agent: agent)
+        return reply.text(customer: customer, agent: agent, number: record.number)
     }
 }
 

@@ -101,6 +101,19 @@ extension CaseClient.Cases {
         }
         return try await client.read(CasesMethods.upload, request, options.slow).token
     }
+
+    /// Returns the id of the case that a person named, by its id or by its number. Only a number
+    /// costs a call.
+    /// - Throws: `notFound` if no case that the caller may read has the number, and
+    ///   `invalidArgument` if the text is neither an id nor a number.
+    public func id(
+        of text: String,
+        options: CaseCallOptions = CaseCallOptions()
+    ) async throws(CaseClientError) -> CaseID {
+        guard CaseNumber(text) != nil else { return try CaseID(checking: text) }
+        let request = GetRequest.with { $0.caseIDText = text }
+        return try await client.read(CasesMethods.get, request, options).id
+    }
 }
 
 extension CaseID {

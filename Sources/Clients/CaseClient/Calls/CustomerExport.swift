@@ -47,6 +47,7 @@ struct ExportedValue: Encodable {
 
 struct ExportedCase: Encodable {
     let id, title, status, queue, owner: String
+    let number: UInt64
     let channel: String?
     let requester: [String: String]
     /// True if somebody else may have given the address.
@@ -60,6 +61,7 @@ struct ExportedCase: Encodable {
 
     init(_ record: Case) {
         (id, title, status) = (record.id.description, record.title, record.status.label)
+        number = record.number.rawValue
         (queue, owner, channel) = (record.queue, record.owner, record.channel?.label)
         let customer = record.requester
         requester = [

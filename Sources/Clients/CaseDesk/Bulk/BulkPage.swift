@@ -55,7 +55,7 @@ struct BulkPage {
     private func preview(of text: String) -> HTML {
         let first = bulk.targets.lazy.compactMap { records[$0.id] }.first
         let reply = SavedReply.with { $0.text = text }
-        let filled = reply.text(customer: greeting, agent: session.me.title)
+        let filled = reply.text(customer: greeting, agent: session.me.title, number: first?.number)
         let warning = reply.unknownPlaceholder.map { unknown -> HTML in
             let words = t(
                 "\(unknown) is not a known placeholder. Customers get it as it is written."
@@ -72,7 +72,7 @@ struct BulkPage {
     private func form(_ content: HTML, submit: String, step: String, other: HTML = .nothing) -> HTML
     {
         let rows = bulk.targets.map { target -> HTML in
-            "<li>\(BulkForm.hidden(target))\(BulkResult.name(of: target.id, records[target.id], t))</li>"
+            "<li>\(BulkForm.hidden(target))\(BulkResult.name(of: records[target.id], t))</li>"
         }
         return """
             <form class="form" method="post" action="\(bulk.path)" novalidate>\(bulk.frame)\(content)\
@@ -142,7 +142,7 @@ struct BulkPage {
         let texts = saved.map { #"<span hidden data-saved-text="\#($0.text)"></span>"# as HTML }
         let list = select("saved", t("Saved reply"), saved.map { ($0.name, $0.name) })
         let hint = t(
-            "\("{customer}") becomes the customer's name, \("{first_name}") their first name, and \("{agent}") the agent's name."
+            "\("{customer}") becomes the customer's name, \("{first_name}") their first name, \("{agent}") the agent's name, and \("{number}") the case number."
         )
         let statuses = [
             ("", t("As after any reply")),

@@ -11,8 +11,10 @@ struct BulkResult: Component {
     /// The cases that failed, as far as they could be read.
     var records: [CaseID: Case] = [:]
 
-    static func name(of id: CaseID, _ record: Case?, _ t: Language) -> HTML {
-        #"<b class="cut">\#(record?.title ?? "\(id)")</b><small class="cut">\#(record.map(t.customer) ?? "")</small>"#
+    static func name(of record: Case?, _ t: Language) -> HTML {
+        let title = record?.title ?? t("A case that you can't open")
+        return
+            #"<b class="cut">\#(title)</b><small class="cut">\#(record.map(t.customer) ?? "")</small>"#
     }
 
     var html: HTML {
@@ -42,7 +44,7 @@ struct BulkResult: Component {
             #"<a class="button" href="\#(view)/\#(id)" target="_blank">\#(t("Open", context: "verb"))</a>"#
         }
         return """
-            <li data-case="\(id)">\(outcome.retry.map(BulkForm.hidden))\(Self.name(of: id, records[id], t))\
+            <li data-case="\(id)">\(outcome.retry.map(BulkForm.hidden))\(Self.name(of: records[id], t))\
             <p>\(reason(outcome))</p>\(link)</li>
             """
     }

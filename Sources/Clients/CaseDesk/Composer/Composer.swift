@@ -49,7 +49,7 @@ struct Composer: Component {
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
             \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(mayReply ? MacroField(t: t, replies: opened.replies).html : nil)\(tools.panels)
             <footer><span id="ways" data-customer="\(greeting.name)" data-first-name="\(greeting.firstName)" \
-            data-reply="\(toCustomer)" data-note="\(toTeam)" \
+            data-number="\(record.number.digits)" data-reply="\(toCustomer)" data-note="\(toTeam)" \
             data-news="\(t("A new message has arrived while you were writing."))">\(mayReply ? sendButtons : nil)\
             <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></span>\
             \(tools.buttons)</footer></form>

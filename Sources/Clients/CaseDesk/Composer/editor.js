@@ -43,8 +43,9 @@ const options = () => [...document.querySelectorAll("#saved [role=option]:not([h
 
 // Returns a saved reply with the customer's present name. Without a name, the space before it goes too.
 function textOf(option) {
-  const { customer, firstName } = option.closest("form").querySelector("#ways").dataset;
-  return option.dataset.text.replace(/( ?)\{(customer|first_name)\}/g, (_, space, kind) => {
+  // A new case has no number yet, so the cluster fills it in.
+  const { customer, firstName, number = "{number}" } = option.closest("form").querySelector("#ways").dataset;
+  return option.dataset.text.replaceAll("{number}", number).replace(/( ?)\{(customer|first_name)\}/g, (_, space, kind) => {
     const name = kind === "customer" ? customer : firstName;
     return name ? space + name : "";
   });

@@ -22,7 +22,7 @@ struct CaseFacts: Component {
         return """
             <div id="customer"><section>\(panel.html)<div class="edits">\(CustomerControl(facts: self).html)</div></section>
             <section><h2>\(t("Case"))</h2><dl>\(facts)</dl></section>\(panel.others)
-            <small class="row">\(t("Case \(record.id.description)"))<button type="button" class="icon bare with-script" data-copy="\(record.id)" data-copied="\(t("Copied"))"
+            <small class="row">\(t("Case \(record.number.description)"))<button type="button" class="icon bare with-script" data-copy="\(record.number)" data-copied="\(t("Copied"))"
             data-command aria-label="\(copy)" title="\(copy)">\(Icon.copy.html())</button></small></div>
             """
     }

@@ -31,7 +31,7 @@ struct CaseHeader: Component {
         let details = t("Customer and case details")
         return """
             <header><a class="button icon bare back" href="/desk/\(content.view.address)" aria-label="\(t("Back to the list"))">\
-            \(Icon.back.html())</a><h1>\(title)</h1>
+            \(Icon.back.html())</a><h1>\(title)</h1><span id="number" class="soft" translate="no">\(record.number)</span>
             <div id="moves" data-case="\(record.id)" data-version="\(record.version)">
             <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(record.unverifiedMark(t))\(Frame.status(record.status, t)) \(owner)</div>
             <div class="deadline">\(deadline)</div>\(bar)</div>\(viewers)

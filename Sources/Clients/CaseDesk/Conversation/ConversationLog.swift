@@ -144,7 +144,7 @@ struct ConversationLog {
 
     private func links(_ isThere: (LinkKind?) -> Bool) -> [HTML] {
         record.links.filter { isThere($0.kind) && $0.entry == 0 }.map { link in
-            let other: HTML = #"<a class="link" href="\#(link.caseID)">\#(link.caseID)</a>"#
+            let other = Frame.link(to: link.caseID, link.number.label)
             let words =
                 switch link.kind {
                 case .followUpOf: t.markup("Follow-up to case \(other)")

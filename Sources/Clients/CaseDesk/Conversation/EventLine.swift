@@ -165,7 +165,7 @@ struct EventLine {
         case LinkKind.mergedInto.label where new.isEmpty:
             return t.markup("Merge undone by \(actor)")
         case LinkKind.mergedFrom.label where new.isEmpty:
-            return t.markup("Case \(old) is no longer merged into this one")
+            return t.markup("Case \(entry.otherNumber.label) is no longer merged into this one")
         // Links stand before and after the conversation.
         case let field where LinkKind(label: field) != nil: return nil
         default:

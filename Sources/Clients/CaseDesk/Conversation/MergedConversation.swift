@@ -9,7 +9,7 @@ struct MergedCases: Sendable {
 
     var shown: [(record: Case, entries: [CaseEntry])] = []
     /// The linked cases that the user may not read, or that exceed `shownMax`.
-    var unread: [CaseID] = []
+    var unread: [CaseLink] = []
 
     /// True if a case has older entries than those that were read.
     var isCut: Bool { shown.contains { $0.entries.first?.number ?? 1 > 1 } }
@@ -19,18 +19,19 @@ extension Desk {
     /// Reads the cases that are merged into `target`. Makes no call if there are none.
     func merged(into target: Case, whole: Bool) async throws -> MergedCases {
         var found = MergedCases()
-        var links = target.mergedFrom.map { (source: $0, target: target.id) }[...]
+        var links = target.sourceLinks.map { (source: $0, target: target.id) }[...]
         var reads = 0
         while let link = links.popFirst() {
             reads += 1
-            guard reads <= MergedCases.shownMax, let record = try await visible(link.source) else {
+            guard reads <= MergedCases.shownMax, let record = try await visible(link.source.caseID)
+            else {
                 found.unread.append(link.source)
                 continue
             }
             // An interrupted merge or undo leaves a link that the other case does not confirm.
             guard record.mergedInto == link.target, record.status != .deleted else { continue }
             found.shown.append((record, try await entries(of: record, whole: whole)))
-            links += record.mergedFrom.map { ($0, record.id) }
+            links += record.sourceLinks.map { ($0, record.id) }
         }
         return found
     }
@@ -54,9 +55,10 @@ struct MergedConversation: Component {
         guard !merged.shown.isEmpty || !merged.unread.isEmpty else {
             return "\(log.entries(entries, for: reader))\(leftCopies)"
         }
-        let unread = merged.unread.map { id -> HTML in
+        let unread = merged.unread.map { link -> HTML in
+            let other = Frame.link(to: link.caseID, link.number.label)
             let words = t.markup(
-                "Case \(Frame.link(to: id)) was merged into this one, and is not shown here."
+                "Case \(other) was merged into this one, and is not shown here."
             )
             return #"<li class="entry event"><span>\#(words)</span></li>"#
         }
@@ -69,7 +71,7 @@ struct MergedConversation: Component {
         merged.shown.flatMap { record, _ in
             record.links.filter { $0.kind == .followedUpBy }.map { link -> HTML in
                 let words = t.markup(
-                    "“\(record.title)” continues in case \(Frame.link(to: link.caseID))"
+                    "“\(record.title)” continues in case \(Frame.link(to: link.caseID, link.number.label))"
                 )
                 return #"<li class="entry event"><span>\#(words)</span></li>"#
             }
@@ -209,12 +211,20 @@ struct OtherCaseHint: Component {
 
 extension Frame {
     /// A link from a case's page to another case in the same list.
-    static func link(to id: CaseID, _ title: String = "") -> HTML {
-        #"<a class="link" href="\#(id)">\#(title.isEmpty ? "\(id)" : title)</a>"#
+    static func link(to id: CaseID, _ title: String) -> HTML {
+        #"<a class="link" href="\#(id)">\#(title)</a>"#
     }
 }
 
+extension CaseNumber {
+    /// A linked case's number. It is unknown while that case's shard does not answer.
+    var label: String { self == .zero ? "#…" : description }
+}
+
 extension Case {
+    /// The links to the cases that are merged into this one.
+    var sourceLinks: [CaseLink] { links.filter { $0.kind == .mergedFrom } }
+
     /// True if the case has not ended, so that another one can be merged into it.
     var takesMerge: Bool { !hasEnded && status != .deleted }
 

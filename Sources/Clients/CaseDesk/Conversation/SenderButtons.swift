@@ -15,7 +15,7 @@ struct SenderButtons {
         if entry.kind == .created { return originalSender(of: entry) }
         guard entry.field == "third-party", entry.from.contains("@") else { return .nothing }
         if let link = record.links.first(where: { $0.entry == entry.number }) {
-            let other: HTML = #"<a class="link" href="\#(link.caseID)">\#(link.caseID)</a>"#
+            let other = Frame.link(to: link.caseID, link.number.label)
             return "<small>\(t.markup("Split into case \(other)"))</small>"
         }
         let mayMark = record.actions.contains("mark-sender")

@@ -32,7 +32,7 @@ struct CustomerCasePage: Component {
             <span class="tag\(record.awaitsCustomer ? " on" : "")">\(record.customerStatus(t))</span>\(owner)</p></header>\
             <p id="notice" class="late" role="alert" hidden></p><div id="answer">\(rating)\(nextStep)</div>\
             <ol id="log" class="said">\(messages.reversed().map(message))</ol>\
-            <footer class="row"><small>\(t("Case \(record.id)"))</small><div class="push" id="ending">\(ending)</div></footer>
+            <footer class="row"><small>\(t("Case \(record.number)"))</small><div class="push" id="ending">\(ending)</div></footer>
             """
         )
     }

@@ -70,6 +70,6 @@ extension Case {
 
     /// The subject. A case whose title is internal has its number instead, which is in English.
     func customerSubject(_ t: Language) -> String {
-        title == "Case \(id)" ? t("Case \(id)") : title
+        title == "Case \(number)" ? t("Case \(number)") : title
     }
 }

@@ -39,7 +39,7 @@ struct CustomerListPage: Component {
             """
             <li><a href="/my/\(record.id)"><b class="cut" translate="no">\(record.customerSubject(t))</b>\
             \(Frame.time(record.shownAt, .short))<span class="\(record.awaitsCustomer ? "tag" : "soft")">\
-            \(record.customerStatus(t))</span></a></li>
+            \(record.customerStatus(t))</span><small translate="no">\(record.number)</small></a></li>
             """
         }
         return #"<section class="many"><h2>\#(heading)</h2><ul>\#(rows)</ul></section>"#

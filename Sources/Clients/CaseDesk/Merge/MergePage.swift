@@ -53,7 +53,7 @@ struct MergePage {
         let rows = candidates.map { other -> HTML in
             """
             <li><a href="\(Self.path(record.id, with: other.id, view))">\(Icon.of(other.channel).html(t.word(for: other.channel)))\
-            <span class="cut"><b>\(other.title)</b> \(t.markedCustomer(of: other))</span>\(Frame.status(other.status, t))\(Frame.time(other.createdAtMs))</a></li>
+            <span class="cut"><b>\(other.title)</b> \(other.number) \(t.markedCustomer(of: other))</span>\(Frame.status(other.status, t))\(Frame.time(other.createdAtMs))</a></li>
             """
         }
         let isSearch = !values["q"].isEmpty
@@ -133,7 +133,8 @@ struct MergePage {
         return """
             <div class="box side"><label><input type="radio" name="keep" value="\(record.id)" aria-describedby="title-\(record.id)"\(state)>\
             <b>\(t("This one goes on"))</b><span class="tag push">\(Icon.of(record.channel).html())\(t.word(for: record.channel))</span></label>\
-            \(reason)<h2 id="title-\(record.id)">\(record.title)</h2><dl><dt>\(t("Customer"))</dt><dd>\(t.customer(of: record)) \(record.unverifiedMark(t))</dd>\
+            \(reason)<h2 id="title-\(record.id)">\(record.title)</h2><dl><dt>\(t("Case"))</dt><dd>\(record.number)</dd>\
+            <dt>\(t("Customer"))</dt><dd>\(t.customer(of: record)) \(record.unverifiedMark(t))</dd>\
             <dt>\(t("Status"))</dt><dd>\(Frame.status(record.status, t))</dd><dt>\(t("Created"))</dt><dd>\(Frame.time(record.createdAtMs))</dd>\
             <dt>\(t("Assignee"))</dt><dd>\(owner)</dd>\(target)\(tags)</dl></div>
             """

@@ -63,9 +63,8 @@ extension DeskRoutes {
         )
         page.customer = found.customer
         let words = values["q"].trimmingCharacters(in: .whitespacesAndNewlines)
-        if let otherID = CaseID(values["with"]) ?? CaseID(words), otherID != id,
-            let other = try await desk.visible(otherID)
-        {
+        let name = values.given("with") ?? words
+        if let other = try await readableCase(name, desk.options), other.id != id {
             page.pair = [
                 (record, try await desk.entries(of: record)),
                 (other, try await desk.entries(of: other)),

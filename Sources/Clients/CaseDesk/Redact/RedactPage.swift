@@ -51,8 +51,8 @@ struct RedactPage: Component {
 
     /// Links to the rest of a long history, and to the cases whose messages the conversation shows.
     private var otherPages: [HTML] {
-        let merged = record.links.filter { $0.kind == .mergedFrom }.map(\.caseID).map {
-            (Self.path($0, view), t("Messages of case \($0)"))
+        let merged = record.sourceLinks.map {
+            (Self.path($0.caseID, view), t("Messages of case \($0.number.label)"))
         }
         let later = history.entries.suffix(history.more ? 1 : 0).map {
             (Self.path(record.id, view, after: $0.number), t("Later messages"))

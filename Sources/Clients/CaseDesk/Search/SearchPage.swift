@@ -128,7 +128,7 @@ struct SearchPage {
             record.isMerged ? t("Merged", context: "status") : t.word(for: record.status)
         return """
             <li>\(BulkBar.checkbox(record, t))<a href="\(path(to: hit))">\(Icon.of(record.channel).html(t.word(for: record.channel)))\
-            <b class="cut">\(Self.marked(hit.title))</b><span class="tag">\(status)</span>\
+            <b class="cut">\(Self.marked(hit.title))</b><small translate="no">\(record.number)</small><span class="tag">\(status)</span>\
             \(Frame.time(record.createdAtMs, .short))\(passages)\(customer)</a></li>
             """
     }

@@ -15,7 +15,7 @@ extension DeskRoutes {
             let values = try FormValues(query: request)
             let address = SearchAddress(values)
             let options = CaseCallOptions(token: session.token)
-            if let id = try await readableCase(address.words, options) {
+            if let id = try await caseToOpen(address.words, options) {
                 return .redirect(to: "\(DeskView.mine.path)/\(id)")
             }
             async let found = client.cases.search(
@@ -49,11 +49,21 @@ extension DeskRoutes {
         return readable.intersection(hits.compactMap(\.record.mergedInto))
     }
 
-    /// Returns the case whose ID is `words`, if the user may open it.
-    private func readableCase(_ words: String, _ options: CaseCallOptions) async throws -> CaseID? {
-        guard let id = CaseID(words) else { return nil }
+    /// Returns the case that `words` name for certain: by its ID, or by its number with the sign.
+    /// Bare digits may be an order's number, so they are searched.
+    private func caseToOpen(_ words: String, _ options: CaseCallOptions) async throws -> CaseID? {
+        let isNumber = words.hasPrefix("#") && CaseNumber(words) != nil
+        guard isNumber || CaseID(words) != nil, let record = try await readableCase(words, options)
+        else { return nil }
+        guard isNumber, let target = record.mergedInto else { return record.id }
+        return try await readableCase("\(target)", options)?.id ?? record.id
+    }
+
+    /// Returns the case with this ID or number, if the user may open it.
+    func readableCase(_ name: String, _ options: CaseCallOptions) async throws -> Case? {
         do throws(CaseClientError) {
-            return try await client.cases.get(id, options: options).id
+            let id = try await client.cases.id(of: name, options: options)
+            return try await client.cases.get(id, options: options)
         } catch {
             guard error.code == .invalidArgument || error.code == .notFound else { throw error }
             return nil

@@ -25,7 +25,7 @@ extension Session {
                 try await client.cases.upload(
                     content,
                     named: path,
-                    for: caseID.map(CaseID.init(checking:)),
+                    for: self.caseID(ifGiven: caseID),
                     options: options
                 )
             )
@@ -41,7 +41,7 @@ struct AttachmentCommand: SessionCommand {
         discussion: "EXAMPLES\n  casectl case attachment ID 1 2 > photo.jpg"
     )
 
-    @Argument(help: "The case's id.") var caseID: String
+    @Argument(help: "The case's number or id.") var caseID: String
     @Argument(help: "The entry's number, as case history shows it.") var entry: UInt64
     @Argument(help: "The attachment's position in the entry, from 1.") var position: UInt32 = 1
     @OptionGroup var global: GlobalOptions
@@ -51,9 +51,10 @@ struct AttachmentCommand: SessionCommand {
     }
 
     func run(_ session: Session) async throws {
+        let id = try await session.caseID(caseID)
         for number in UInt32(0)... {
             let chunk = try await session.client.cases.file(
-                CaseID(checking: caseID),
+                id,
                 entry: entry,
                 index: position - 1,
                 chunk: number

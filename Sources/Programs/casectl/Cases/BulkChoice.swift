@@ -96,7 +96,9 @@ struct BulkChoice: ParsableArguments {
             throw Failure(
                 .badInput,
                 "\(unknown) is not a known placeholder",
-                hints: ["use {customer}, {first_name} or {agent}, or add --yes to send it as it is"]
+                hints: [
+                    "use {customer}, {first_name}, {agent} or {number}, or add --yes to send it as it is"
+                ]
             )
         }
         var steps = macro.steps
@@ -115,8 +117,8 @@ extension BulkTarget {
         let version: UInt64?
     }
 
-    /// Reads `ID`, `ID@VERSION`, or a line of `case list -o json`.
-    init(line: String) throws {
+    /// Reads `ID`, `ID@VERSION`, or a line of `case list -o json`. A number may stand for `ID`.
+    init(line: String, _ session: Session) async throws {
         let bad = Failure(
             .badInput,
             "'\(line.prefix(40))' is not a case id, ID@VERSION or a case's JSON"
@@ -137,6 +139,7 @@ extension BulkTarget {
         .map { String(decoding: $0, as: UTF8.self) }
         let version = parts.count == 2 ? UInt64(parts[1]) : nil
         guard parts.count == 1 || version != nil else { throw bad }
-        self.init(try CaseID(checking: parts[0]), version: version)
+        let id = try await session.caseID(parts[0])
+        self.init(id, version: version)
     }
 }

@@ -7,7 +7,7 @@ struct BulkCommand: AsyncParsableCommand {
         abstract: "Reply to, assign, tag or resolve many cases at once.",
         discussion: """
             Give one action. --reply, --saved-reply, --resolve, --add-tag, --remove-tag, --priority and \
-            --queue can be combined, as in a macro. {customer}, {first_name} and {agent} in a reply are \
+            --queue can be combined, as in a macro. {customer}, {first_name}, {agent} and {number} in a reply are \
             filled in for each case.
 
             A case is its id, or ID@VERSION: then it is not answered or ended if a message came after \
@@ -49,7 +49,8 @@ struct BulkCommand: AsyncParsableCommand {
     func run() async throws {
         try await Session.run(global, waitsForNodes: true) { session in
             let words = try cases == ["-"] ? Self.standardInput() : cases
-            let targets = try words.map(BulkTarget.init(line:))
+            var targets: [BulkTarget] = []
+            for line in words { targets.append(try await BulkTarget(line: line, session)) }
             let (action, isReply) = try await choice.action(session, isSure: yes)
             let total = Set(targets.map(\.id)).count
             if isReply, total > 1, !yes {

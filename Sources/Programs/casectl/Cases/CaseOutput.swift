@@ -8,7 +8,7 @@ extension Session {
         let owner = receipt.owner.isEmpty ? "nobody" : receipt.owner
         let line =
             "\(receipt.caseID)  \(label(receipt.statusIfKnown))  version \(receipt.version)  "
-            + "owner \(owner)\n"
+            + "owner \(owner)  \(receipt.number)\n"
             + receipt.notMentioned.map { "\($0) may not read this case, and was not notified\n" }
             .joined()
             + (receipt.unblockedSender.isEmpty ? "" : "unblocked \(receipt.unblockedSender)\n")
@@ -20,6 +20,7 @@ extension Session {
     func text(_ record: Case) -> String {
         var lines = FieldLines()
         lines.add("id", record.idText)
+        lines.add("number", record.number.description)
         lines.add("title", record.title)
         lines.add("status", label(record.statusIfKnown))
         if let spam = record.spam { lines.add("spam", "\(spam.reason.label) \(spam.source)") }
@@ -35,7 +36,10 @@ extension Session {
         for fact in record.channelInfo { lines.add("  \(fact.name)", fact.value) }
         lines.add("tags", record.tags.joined(separator: ", "))
         for field in record.fields { lines.add("field \(field.name)", field.value) }
-        for link in record.links { lines.add(link.kind.words, link.caseIDText) }
+        for link in record.links {
+            let number = link.number == .zero ? "" : "  \(link.number)"
+            lines.add(link.kind.words, link.caseIDText + number)
+        }
         if let escalation = record.escalation {
             lines.add("escalated by", escalation.by.rawValue)
             lines.add("escalated to", escalation.target.text)

@@ -13,7 +13,7 @@ protocol CaseVerb: AsyncParsableCommand {
 
 /// The options shared by all commands that act on one case.
 struct VerbOptions: ParsableArguments {
-    @Argument(help: "The case's id; lower case, hyphens and spaces are fine.")
+    @Argument(help: "The case's number, such as 104217, or its id.")
     var caseID: String
 
     @Option(help: "Do it only if the case is still at this version.")
@@ -57,7 +57,7 @@ extension VerbOptions {
         try await Session.run(global, key: keyOption.key) { session in
             let receipt = try await session.client.cases.execute(
                 try await action(session),
-                on: CaseID(checking: caseID),
+                on: session.caseID(caseID),
                 expecting: expectVersion,
                 options: session.call
             )

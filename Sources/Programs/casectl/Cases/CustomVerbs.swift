@@ -105,7 +105,7 @@ struct AssignToMeVerb: AsyncParsableCommand {
 
     func run() async throws {
         try await target.perform { session in
-            let found = try await session.client.cases.get(CaseID(checking: target.caseID))
+            let found = try await session.client.cases.get(session.caseID(target.caseID))
             guard !found.owner.isEmpty,
                 found.owner != (try await session.client.directory.me().name)
             else {
@@ -177,11 +177,16 @@ struct EraseVerb: CaseVerb {
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
 
-    func action() throws -> CaseOperation {
-        if !yes, text.given != "-" {
-            try Terminal.confirm("Erase all that case \(target.caseID) says, for good?")
+    func action() throws -> CaseOperation { .erase(reason: try text.read()) }
+
+    func run() async throws {
+        try await target.perform { session in
+            if !yes, text.given != "-", Terminal.canAsk {
+                let name = try await session.name(ofCase: target.caseID)
+                try Terminal.confirm("Erase all that case \(name) says, for good?")
+            }
+            return try action()
         }
-        return .erase(reason: try text.read())
     }
 }
 
@@ -253,7 +258,7 @@ struct RedactVerb: CaseVerb {
     }
 
     private func preview(_ phrases: [String], _ session: Session) async throws -> RedactionPreview {
-        let id = try CaseID(checking: target.caseID)
+        let id = try await session.caseID(target.caseID)
         return try await session.client.cases.previewRedaction(
             id,
             words: phrases,
@@ -310,8 +315,8 @@ struct UpdateVerb: CaseVerb {
     }
 }
 
-struct LinkVerb: CaseVerb {
-    @Option(help: "The other case's id.")
+struct LinkVerb: AsyncParsableCommand {
+    @Option(help: "The other case's number or id.")
     var to: String
 
     @Option(help: "related-to or follow-up-of.", transform: LinkKind.parse)
@@ -319,16 +324,39 @@ struct LinkVerb: CaseVerb {
 
     @OptionGroup var target: VerbOptions
 
-    func action() throws -> CaseOperation { .link(kind, to: try CaseID(checking: to)) }
+    func run() async throws {
+        try await target.perform { session in .link(kind, to: try await session.caseID(to)) }
+    }
 }
 
-struct MergeVerb: CaseVerb {
+struct MergeVerb: AsyncParsableCommand {
     @Option(help: .init("The case that goes on. It must not be closed.", valueName: "id"))
     var into: String
 
+    @Flag(help: "Do not ask for confirmation when a case is named by its number.")
+    var yes = false
+
     @OptionGroup var target: VerbOptions
 
-    func action() throws -> CaseOperation { .merge(into: try CaseID(checking: into)) }
+    func run() async throws {
+        try await target.perform { session in
+            let isByNumber = CaseNumber(target.caseID) != nil || CaseNumber(into) != nil
+            if isByNumber, !yes, Terminal.canAsk {
+                let source = try await session.name(ofCase: target.caseID)
+                let kept = try await session.name(ofCase: into)
+                try Terminal.confirm("Merge \(source) into \(kept)?")
+            }
+            return .merge(into: try await session.caseID(into))
+        }
+    }
+}
+
+extension Session {
+    /// Names a case with its title, because a mistyped number is that of another case.
+    fileprivate func name(ofCase text: String) async throws -> String {
+        let record = try await client.cases.get(caseID(text))
+        return "\(record.number) “\(record.title)”"
+    }
 }
 
 extension SubmitSurveyVerb {

@@ -79,6 +79,7 @@ extension CaseEntry {
                     ?? (value.isEmpty ? "-" : value)
             }
             parts.append(values.joined(separator: " → "))
+            if otherNumber != .zero { parts.append(otherNumber.description) }
         }
         if !text.isEmpty { parts.append(text) }
         if !doubts.isEmpty { parts.append("[\(doubts.joined(separator: ", "))]") }

@@ -23,7 +23,7 @@ struct MacroVerb: AsyncParsableCommand {
 
     func run() async throws {
         try await Session.run(target.global, key: target.keyOption.key) { session in
-            let (client, id) = (session.client, try CaseID(checking: target.caseID))
+            let (client, id) = (session.client, try await session.caseID(target.caseID))
             let all = try await client.directory.replies()
             guard let macro = all.first(where: { $0.name == name }) else {
                 let meant = Spelling.question(Spelling.closest(to: name, in: all.map(\.name)))
@@ -34,7 +34,7 @@ struct MacroVerb: AsyncParsableCommand {
             let customer = try await client.customers.greeting(for: record)
             let result = try await client.cases.run(
                 macro.steps,
-                saying: macro.text(customer: customer, agent: agent),
+                saying: macro.text(customer: customer, agent: agent, number: record.number),
                 on: id,
                 expecting: target.expectVersion,
                 options: session.call

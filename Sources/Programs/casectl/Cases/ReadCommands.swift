@@ -9,7 +9,7 @@ struct ShowCommand: SessionCommand {
         discussion: "JSON with --full: the case, then one entry per line."
     )
 
-    @Argument(help: "The case's id; lower case, hyphens and spaces are fine.")
+    @Argument(help: "The case's number, such as 104217, or its id.")
     var caseID: String
 
     @Flag(help: "Include the whole conversation, with the quoted text in emails.")
@@ -20,10 +20,11 @@ struct ShowCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
+        let id = try await session.caseID(caseID)
         let (record, age) = try await staleness.read { limit in
-            try await session.client.cases.getStale(CaseID(checking: caseID), ageMax: limit)
+            try await session.client.cases.getStale(id, ageMax: limit)
         } _: {
-            try await session.client.cases.get(CaseID(checking: caseID))
+            try await session.client.cases.get(id)
         }
         try session.show(record.json.aged(age), session.text(record))
         if full {
@@ -187,7 +188,8 @@ struct ListCommand: SessionCommand {
         let time = order == .due ? "SLA TARGET" : "UPDATED"
         let ended = showsEnds ? ["CLOSED"] : []
         var table = Table(
-            ["ID", "STATUS", "PRIORITY", "QUEUE", "OWNER", time] + ended + ["CUSTOMER", "TITLE"]
+            ["ID", "NUMBER", "STATUS", "PRIORITY", "QUEUE", "OWNER", time] + ended
+                + ["CUSTOMER", "TITLE"]
         )
         var oldest: Duration?
         var left = all ? Int.max : limit
@@ -230,11 +232,10 @@ struct ListCommand: SessionCommand {
             session.label(record.statusIfKnown), session.label(record.priority)
         )
         let ended = showsEnds ? [Times.text(record.closedAtMs)] : []
-        table.add(
-            [record.idText, status, priority, record.queue, record.owner, time] + ended + [
-                record.marking(Self.customer(record.requester)), record.title,
-            ]
-        )
+        let names = [record.idText, record.number.description]
+        let customer = record.marking(Self.customer(record.requester))
+        let state = [status, priority, record.queue, record.owner, time]
+        table.add(names + state + ended + [customer, record.title])
     }
 
     /// The customer's name, or else the best of what is known about them.
@@ -263,7 +264,7 @@ struct HistoryCommand: SessionCommand {
         discussion: "JSON: one entry per line."
     )
 
-    @Argument(help: "The case's id.")
+    @Argument(help: "The case's number or id.")
     var caseID: String
 
     @Option(help: "Only entries above this number.")
@@ -324,10 +325,11 @@ struct HistoryPages {
     ) async throws -> Duration? {
         var oldest: Duration?
         var after = number
+        let id = try await session.caseID(caseID)
         while true {
             let (page, age) = try await staleness.read { limit in
                 try await session.client.cases.historyStale(
-                    CaseID(checking: caseID),
+                    id,
                     after: after,
                     pageSize: Self.rows,
                     wholeTexts: wholeTexts,
@@ -335,7 +337,7 @@ struct HistoryPages {
                 )
             } _: {
                 try await session.client.cases.history(
-                    CaseID(checking: caseID),
+                    id,
                     after: after,
                     pageSize: Self.rows,
                     wholeTexts: wholeTexts
@@ -356,13 +358,13 @@ struct VerifyCommand: SessionCommand {
         discussion: "Exits with status 2 if the chain is broken."
     )
 
-    @Argument(help: "The case's id.")
+    @Argument(help: "The case's number or id.")
     var caseID: String
 
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let found = try await session.client.cases.verify(CaseID(checking: caseID))
+        let found = try await session.client.cases.verify(session.caseID(caseID))
         let head = Hex.encode(found.head)
         let json: JSONValue = [
             "valid": found.valid, "links": found.links,
@@ -390,7 +392,7 @@ struct RawCommand: SessionCommand {
             """
     )
 
-    @Argument(help: "The case's id.")
+    @Argument(help: "The case's number or id.")
     var caseID: String
 
     @Argument(help: "The entry's number, as case history shows it.")
@@ -399,7 +401,7 @@ struct RawCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let bytes = try await session.client.cases.raw(CaseID(checking: caseID), entry: number)
+        let bytes = try await session.client.cases.raw(session.caseID(caseID), entry: number)
         try Terminal.write(bytes)
     }
 }

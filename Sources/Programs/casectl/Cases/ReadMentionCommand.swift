@@ -17,13 +17,13 @@ struct ReadMentionCommand: SessionCommand {
             """
     )
 
-    @Argument(help: "The case's id.")
+    @Argument(help: "The case's number or id.")
     var caseID: String
 
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let id = try CaseID(checking: caseID)
+        let id = try await session.caseID(caseID)
         try await session.client.cases.readMention(on: id)
         try session.show(
             .object([.init("id", .string("\(id)"))]),

@@ -71,7 +71,8 @@ struct SearchCommand: SessionCommand {
         }
         let record = hit.record
         let head = [
-            record.idText, String(Times.text(record.createdAtMs).prefix(10)),
+            record.idText, record.number.description,
+            String(Times.text(record.createdAtMs).prefix(10)),
             record.mergedInto.map { "merged into \($0)" } ?? session.label(record.statusIfKnown),
             record.marking(marked(hit.title)),
         ]

@@ -51,14 +51,12 @@ struct CustomerCommand: AsyncParsableCommand {
                 )
                 cases += page.cases
             }
-            var table = Table("ID", "STATUS", "CHANNEL", "CREATED", "TITLE")
+            var table = Table("ID", "NUMBER", "STATUS", "CHANNEL", "CREATED", "TITLE")
             for record in cases {
+                let names = [record.idText, record.number.description]
                 let state = [session.label(record.statusIfKnown), session.label(record.channel)]
-                table.add(
-                    [record.idText] + state + [
-                        Times.text(record.createdAtMs), record.marking(record.title),
-                    ]
-                )
+                let rest = [Times.text(record.createdAtMs), record.marking(record.title)]
+                table.add(names + state + rest)
             }
             let count = page.otherTeamsCaseCount
             let others = count == 0 ? "" : "and \(count) in other teams\n"

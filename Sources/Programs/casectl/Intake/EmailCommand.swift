@@ -47,14 +47,14 @@ struct EmailCommand: AsyncParsableCommand {
             abstract: "Retry failed emails now, for all cases or for one."
         )
 
-        @Argument(help: "The case's id. Default: all cases.")
+        @Argument(help: "The case's number or id. Default: all cases.")
         var id: String?
 
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
             let count = try await session.client.cases.retryMails(
-                of: id.map(CaseID.init(checking:))
+                of: session.caseID(ifGiven: id)
             )
             try session.show(
                 ["count": count],
@@ -69,7 +69,7 @@ struct EmailCommand: AsyncParsableCommand {
             abstract: "Show an email as the customer gets it. Its links open nothing."
         )
 
-        @Argument(help: "The case's id. Default: a sample reply.")
+        @Argument(help: "The case's number or id. Default: a sample reply.")
         var id: String?
 
         @Option(help: "The number of the reply's entry. Default: the latest reply.")
@@ -81,7 +81,7 @@ struct EmailCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let caseID = try id.map(CaseID.init(checking:))
+            let caseID = try await session.caseID(ifGiven: id)
             let email = try await session.client.cases.previewEmail(
                 .with { ($0.caseID, $0.number) = (caseID, entry) }
             )

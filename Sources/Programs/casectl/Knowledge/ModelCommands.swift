@@ -11,7 +11,7 @@ struct DraftReplyCommand: SessionCommand {
             """
     )
 
-    @Argument(help: "The case's id.")
+    @Argument(help: "The case's number or id.")
     var caseID: String
 
     @Option(help: "A public article to draft from; up to three. Default: the best matches.")
@@ -20,7 +20,7 @@ struct DraftReplyCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        let id = try CaseID(checking: caseID)
+        let id = try await session.caseID(caseID)
         let draft = try await session.client.assistant.draft(
             .with { ($0.caseID, $0.articles) = (id, article) },
             options: session.call.forLanguageModel
@@ -36,14 +36,14 @@ struct SummarizeCommand: SessionCommand {
         discussion: "Needs the setting model-url. The model gets the internal notes too."
     )
 
-    @Argument(help: "The case's id.")
+    @Argument(help: "The case's number or id.")
     var caseID: String
 
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
         let summary = try await session.client.assistant.summarize(
-            CaseID(checking: caseID),
+            session.caseID(caseID),
             options: session.call.forLanguageModel
         )
         try session.show(summary.json, summary.shown)

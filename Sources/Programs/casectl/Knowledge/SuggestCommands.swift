@@ -20,7 +20,7 @@ struct SuggestCommand: SessionCommand {
     @Argument(help: "The question, or - for standard input.")
     var words: [String] = []
 
-    @Option(name: .customLong("case"), help: "A case's id, instead of a question.")
+    @Option(name: .customLong("case"), help: "A case's number or id, instead of a question.")
     var caseID: String?
 
     @Option(help: "At most this many articles, up to 20.")
@@ -40,7 +40,7 @@ struct SuggestCommand: SessionCommand {
     func run(_ session: Session) async throws {
         var request = SuggestRequest.with { ($0.limit, $0.publicOnly) = (limit, publicOnly) }
         request.text = words == ["-"] ? try Texts.read("-") : words.joined(separator: " ")
-        request.caseID = try caseID.map { try CaseID(checking: $0) }
+        request.caseID = try await session.caseID(ifGiven: caseID)
         let found = try await session.client.assistant.suggest(request, options: session.call)
         try session.show(Self.json(found), Self.text(found))
     }

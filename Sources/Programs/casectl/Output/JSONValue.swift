@@ -120,6 +120,7 @@ extension Double: JSONConvertible { var json: JSONValue { .decimal(self) } }
 extension Bool: JSONConvertible { var json: JSONValue { .bool(self) } }
 extension String: JSONConvertible { var json: JSONValue { .string(self) } }
 extension CaseID: JSONConvertible { var json: JSONValue { .string(description) } }
+extension CaseNumber: JSONConvertible { var json: JSONValue { .unsigned(rawValue) } }
 extension PrincipalID: JSONConvertible { var json: JSONValue { .string(rawValue) } }
 
 extension Optional: JSONConvertible where Wrapped: JSONConvertible {

@@ -41,7 +41,7 @@ struct WatchCommand: SessionCommand {
     }
 
     func run(_ session: Session) async throws {
-        let only = caseID.isEmpty ? nil : try CaseID(checking: caseID)
+        let only = try await session.caseID(ifGiven: caseID.isEmpty ? nil : caseID)
         let request = WatchRequest.with {
             $0.fromStart = fromStart
             $0.resumeToken = resumeToken

@@ -60,6 +60,15 @@ struct Session: Sendable {
         return Failure(error.exitStatus, "\(error)", hints: connection.hints(for: error) + found)
     }
 
+    /// Returns the id of a case that the user named by its id or by its number.
+    func caseID(_ text: String) async throws -> CaseID { try await client.cases.id(of: text) }
+
+    /// Like `caseID`, for an argument that may be left out.
+    func caseID(ifGiven text: String?) async throws -> CaseID? {
+        guard let text else { return nil }
+        return try await caseID(text)
+    }
+
     /// Prints one result, either as a line of JSON or as human-readable text.
     func show(_ json: @autoclosure () -> JSONValue, _ text: @autoclosure () -> String) throws {
         switch format {

@@ -218,6 +218,7 @@ export class Chat {
     const review = `${texts.suspended} ${address ? texts.willEmail.replace("{}", () => address) : ""}`.trim();
     const status = isSuspended ? review : isRinging ? texts.ringing : isHandedOver ? texts.nobody : "";
     if (find("#hand-over").textContent !== status) find("#hand-over").textContent = status;
+    find("#number").textContent = state?.caseNumber ?? "";
     document.body.classList.toggle("with-ai", isWithAI);
     document.body.classList.toggle("unstaffed", isSuspended || (isHandedOver && !isRinging));
     if (state && !state.isWithAI) endChoices();

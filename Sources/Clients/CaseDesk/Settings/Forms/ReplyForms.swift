@@ -21,7 +21,7 @@ extension SettingsData {
                 TextControl(kind: .paragraphs, bytesMax: RequestLimits.savedReplyBytesMax),
                 \.text,
                 hint: t(
-                    "\("{customer}") becomes the customer's name, \("{first_name}") their first name, and \("{agent}") the agent's name."
+                    "\("{customer}") becomes the customer's name, \("{first_name}") their first name, \("{agent}") the agent's name, and \("{number}") the case number."
                 )
             ),
         ]

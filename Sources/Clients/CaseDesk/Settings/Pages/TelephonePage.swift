@@ -122,8 +122,8 @@ struct TelephonePage {
         switch outcome {
         case .waiting: return #"<span class="soon">\#(t("Waiting for the cluster"))</span>"#
         case .ignored: return "\(t("No case needed"))"
-        case .filed(let id):
-            let name = SettingsPage.name(id.description)
+        case .filed(let id, let number):
+            let name = SettingsPage.name(number.description)
             return data.session.ownsCases
                 ? #"<a class="link" href="/desk/mine/\#(id)">\#(name)</a>"# : name
         case .refused(let reason):

@@ -137,7 +137,8 @@ struct WebhookPage {
 
     private func row(_ delivery: WebhookDelivery) -> [HTML] {
         let title = WebhookEventType(rawValue: delivery.type)?.title(t) ?? t("Test event")
-        let ids = [delivery.caseID, delivery.eventID].filter { !$0.isEmpty }.joined(
+        let number = delivery.caseNumber == .zero ? "" : delivery.caseNumber.description
+        let ids = [number, delivery.eventID].filter { !$0.isEmpty }.joined(
             separator: " · "
         )
         let (look, result, words) =
