@@ -27,6 +27,15 @@ import Testing
         #expect(sets([], ["n": ["x"]]) == ["nothing invented"])
     }
 
+    @Test func eachCaseHasItsOwnNumberOfSixDigits() {
+        func faults(_ numbers: CaseNumber...) -> Int {
+            let cases = numbers.map { number in Case.with { $0.number = number } }
+            return FinalChecks.wrongNumbers(of: cases).count
+        }
+        #expect(faults(100_000, 100_001) == 0)
+        #expect(faults(100_000, 100_000) == 1 && faults(0, 1_000_000) == 2)
+    }
+
     // MARK: Timers
 
     private func timers(

@@ -63,6 +63,9 @@ struct Chaos: AsyncParsableCommand {
     )
     var workload = "all"
 
+    @Option(help: "Make this many cases in the workload create, with more workers, or fail.")
+    var cases = 0
+
     @Option(help: "Where nodes run: namespaces (needs root), loopback, or the best available.")
     var hosts = ChaosHosts.best
 
@@ -146,6 +149,7 @@ struct Chaos: AsyncParsableCommand {
                 options.hosts = hosts
                 options.faults = try options.piece == nil ? kinds() : KnownPiece.kinds
                 options.workloads = try workloads()
+                options.cases = cases
             }
             options.isForRelease = release
             options.deliberate = deliberate

@@ -74,6 +74,7 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
     mail = relay.mails[0][1]
     assert mail["Auto-Submitted"] != "no" and "AutoReply" in mail["X-Auto-Response-Suppress"]
     assert "The customer replied: Answered" in text(mail) and f"https://desk.example.com/desk/mine/{assigned}" in text(mail)
+    assert "Answered #1" in text(mail)
     assert text(mail).count("/desk/") == 2 and "Secret" not in mail.as_string()
 
     # Zed's email shows that the coordinator has seen the mention, and has held Eva's back.

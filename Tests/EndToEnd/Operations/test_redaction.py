@@ -176,4 +176,4 @@ def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
     restore(cluster, before)
     history = ctl("case", "history", case)
     assert history[0]["is_redacted"] and "A harmless remark" in [entry["text"] for entry in history]
-    assert ctl("case", "verify", case)[0]["valid"] and ctl("case", "show", case)[0]["title"] == f"Case {case}"
+    assert ctl("case", "verify", case)[0]["valid"] and ctl("case", "show", case)[0]["title"] == f"Case #{ctl('case', 'show', case)[0]['number']}"

@@ -188,6 +188,8 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     assert len(titled(cluster, "Late")) == len(titled(cluster, "Early")) == 1
     assert len(post.files("help", "Refused")) == 2 and not titled(cluster, "Late and private")
     assert case(cluster, "show", late)["id"] == titled(cluster, "Late")[0]["id"] != late
+    # The former cluster gave fewer than 100,000 numbers, so none of them is given again.
+    assert case(cluster, "show", early)["number"] < 200_000 < case(cluster, "show", late)["number"]
     assert [str(cluster.ctl("sara", "case", "history", id)).count("may have been answered") for id in (late, early)] == [1, 0]
     until("new mail is read", lambda: titled(cluster, "Meanwhile"))
     until("timers run", lambda: case(cluster, "show", parked)["status"] == "open")
@@ -203,7 +205,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     print(f"no mail left before the opening; then 2 did, {held['waiting_mails']} were withheld, and the lost mail was read again")
 
 
-def test_the_sent_folder_has_the_number_of_a_case_that_the_backup_missed(post, cluster):
+def test_the_sent_folder_has_the_id_of_a_case_that_the_backup_missed(post, cluster):
     cluster.start([1], "--shards", "2")
     cluster.add("sara", "--role", "supervisor")
     cluster.ctl("admin", "queue", "add", "mail", "--team", "default")
@@ -221,6 +223,6 @@ def test_the_sent_folder_has_the_number_of_a_case_that_the_backup_missed(post, c
     cluster.token_file("sara").unlink()
     cluster.issue("sara")
     cluster.ctl("admin", "cluster", "open")
-    assert f"Its number was {old}" in str(cluster.ctl("sara", "case", "history", old))
+    assert f"Its ID was {old}" in str(cluster.ctl("sara", "case", "history", old))
     post.send(letter(f"About [Case {old}]", "Thank you for the money."))
-    until("the old number routes an email", lambda: "the money" in str(cluster.ctl("sara", "case", "history", old)))
+    until("the old ID routes an email", lambda: "the money" in str(cluster.ctl("sara", "case", "history", old)))

@@ -63,7 +63,9 @@ import Testing
                 is: ["created", "customer_replied", "note_added", "updated"]
             )
             let line = try await until("the chat room's line") { room.events.first }
-            check(line, is: ["text": "Customer replied: “‹!channel› (a)(b)” \(id)"])
+            let number = reply["number"].text
+            check(reply["case"]["number"].text, is: number)
+            check(line, is: ["text": "Customer replied: “‹!channel› (a)(b)” #\(number)"])
 
             try await erase(id)
             check(

@@ -40,6 +40,7 @@ struct NaiveShard {
     var limits = Limits()
     var now = Timestamp.zero
     var lastID: CaseID?
+    var shardCount: UInt64?
     var epoch = Epoch(incarnation: 0, term: .zero)
     var reservationsEnded: UInt64 = 0
     var night: UInt64 = 0
@@ -71,7 +72,7 @@ struct NaiveShard {
         now = max(now, at)
         expire()
         switch command {
-        case .putChunk, .repairFile, .erasePage, .onProfile, .eraseProfile:
+        case .putChunk, .repairFile, .erasePage, .onProfile, .eraseProfile, .skipNumbers:
             preconditionFailure("neither the random log nor a simulation sends this")
         case .raiseVersion: return swept(0, false)
         case .onCase(let command, let scope): return once(command, scope)
@@ -465,10 +466,15 @@ struct NaiveShard {
         let position = command.target.flatMap { positions[$0] }
         let old = position.map { cases[$0] }
         let newID = CaseID.next(after: lastID, at: now, in: shard)
+        if command.shardCount > 0 { shardCount = UInt64(command.shardCount) }
+        let own = UInt64(shard.rawValue)
+        var number = cases.last.map { $0.number.rawValue + 1 } ?? CaseNumber.first.rawValue
+        while number % (shardCount ?? own + 1) != own { number += 1 }
         let facts = ShardFacts(
             ownerIsGone: (old?.owner ?? old?.moved?.owner).map { gone.contains($0) } ?? false,
             candidateIsGone: gone.contains(command.candidate),
-            service: service.queues
+            service: service.queues,
+            newNumber: CaseNumber(rawValue: number)
         )
         switch CaseMachine.step(old, command, at: now, facts: facts, newID: newID) {
         case .failure(let refusal): return .refused(refusal)

@@ -9,7 +9,24 @@ struct FinalChecks: Sendable {
     init(_ stage: Stage) { self.stage = stage }
 
     func violations() async throws -> [Violation] {
-        try await replicas() + chains()
+        let unequal = try await replicas()
+        let cases = try await stage.allCases()
+        let broken = try await chains(of: cases)
+        return unequal + broken + Self.wrongNumbers(of: cases)
+    }
+
+    /// Checks that each case has a number of six digits, and that no other case has the same.
+    static func wrongNumbers(of cases: [Case]) -> [Violation] {
+        var given: Set<CaseNumber> = []
+        return cases.compactMap { found -> Violation? in
+            let isNew = given.insert(found.number).inserted
+            guard !isNew || found.number.digits.count != 6 else { return nil }
+            return Violation(
+                check: "case numbers",
+                subject: "case \(found.id)",
+                message: "\(found.number) " + (isNew ? "lacks six digits" : "was given twice")
+            )
+        }
     }
 
     /// How long replicas may take to reach the same applied index after all faults are healed.
@@ -64,10 +81,10 @@ struct FinalChecks: Sendable {
     }
 
     /// Checks that every case's audit chain is intact.
-    private func chains() async throws -> [Violation] {
+    private func chains(of cases: [Case]) async throws -> [Violation] {
         let client = try stage.client(People.supervisor)
         var violations: [Violation] = []
-        for found in try await stage.allCases() {
+        for found in cases {
             let answer = try await stage.insist("the chain of \(found.id)") {
                 try await client.cases.verify(found.id)
             }

@@ -4,15 +4,15 @@ struct SetHistory: Sendable {
         /// A unique name for the new case, by which it is found at the end of the run.
         var name: String
         var from: Int64
-        /// The case IDs returned by the first request and its repetitions. Empty if no response
-        /// arrived.
+        /// The case, by its ID and number, that the first request and each repetition returned.
+        /// Empty if no response arrived.
         var answers: [String] = []
     }
 
     var creations: [Creation] = []
 
     /// Compares the recorded creations with the cases that exist at the end. `final` maps each
-    /// creation's unique name to the IDs of the cases found for it.
+    /// creation's unique name to the IDs and numbers of the cases found for it.
     func violations(final: [String: [String]]) -> [Violation] {
         var rest = final
         var found: [Violation] = []

@@ -17,6 +17,8 @@ package struct ChaosOptions: Sendable {
     /// The network environment that the nodes run in.
     package var hosts = ChaosHosts.best
     package var workloads: [WorkloadKind] = WorkloadKind.allCases
+    /// The number of cases that the workload `create` must make, with more workers. 0 sets no goal.
+    package var cases = 0
     /// The name of a deliberate bug to enable in the nodes. Requires a build that includes the
     /// deliberate bugs.
     package var deliberate: String?
@@ -53,6 +55,7 @@ package struct ChaosOptions: Sendable {
             words += " --faults " + (faults.isEmpty ? "none" : Self.list(faults))
         }
         if workloads != WorkloadKind.allCases { words += " --workload " + Self.list(workloads) }
+        if cases > 0 { words += " --cases \(cases)" }
         return words
     }
 

@@ -62,7 +62,7 @@ package struct ChaosRun: Sendable {
         progress("\(nodes) on \(cluster.site.summary); \(faults)")
         let tokens = try await People.invite(cluster)
         let stage = Stage(cluster, journal, seed: options.seed, tokens: tokens)
-        var workloads = options.workloads.map { ($0.rawValue, $0.make()) }
+        var workloads = options.workloads.map { ($0.rawValue, $0.make(options)) }
         if let named = options.namedPlan {
             workloads.append(("comments", try await NamedPlanRun(named, stage)))
         }

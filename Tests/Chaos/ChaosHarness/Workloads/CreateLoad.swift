@@ -7,6 +7,8 @@ import ProcessSupport
 /// original response.
 final class CreateLoad: Workload {
     static let workers = 2
+    /// The number of workers when a run asks for many cases.
+    static let busyWorkers = 16
     /// The chance, in percent, that a request with an unknown outcome is abandoned instead of
     /// retried.
     static let leftPercent = 50
@@ -16,10 +18,19 @@ final class CreateLoad: Workload {
     static let tag = "of-the-set"
 
     private let book = Locked(SetHistory())
+    /// The number of creations that must be acknowledged. With 0, the workers go on to the end.
+    private let goal: Int
+    private let acknowledged = Locked(0)
+
+    init(goal: Int = 0) { self.goal = goal }
+
+    private var isDone: Bool { goal > 0 && acknowledged.withLock { $0 } >= goal }
 
     func run(_ stage: Stage) async throws {
         try await withThrowingDiscardingTaskGroup { group in
-            for number in 0..<Self.workers { group.addTask { try await self.work(stage, number) } }
+            for number in 0..<(goal > 0 ? Self.busyWorkers : Self.workers) {
+                group.addTask { try await self.work(stage, number) }
+            }
         }
     }
 
@@ -27,7 +38,7 @@ final class CreateLoad: Workload {
         var random = stage.random("creator \(worker)")
         var own: [SetHistory.Creation] = []
         let client = try stage.client(People.supervisor, first: worker)
-        while !stage.isOver {
+        while !stage.isOver, !isDone {
             if !own.isEmpty, Int.random(in: 0..<Self.againEvery, using: &random) == 0 {
                 let position = Int.random(in: own.indices, using: &random)
                 if !own[position].answers.isEmpty {
@@ -67,7 +78,8 @@ final class CreateLoad: Workload {
         let outcome = await stage.write { try await client.cases.create(draft, options: key) }
         switch outcome {
         case .done(let receipt):
-            creation.answers.append(receipt.caseIDText)
+            if creation.answers.isEmpty { acknowledged.withLock { $0 += 1 } }
+            creation.answers.append("\(receipt.caseID) \(receipt.number)")
             reportChange(stage, creation)
         case .refused(let error): creation.answers.append("refused: \(error.kindName)")
         case .unknown: break
@@ -93,9 +105,14 @@ final class CreateLoad: Workload {
     func check(_ stage: Stage) async throws -> [Violation] {
         var final: [String: [String]] = [:]
         for found in try await stage.allCases(tag: Self.tag) {
-            final[found.title, default: []].append(found.idText)
+            final[found.title, default: []].append("\(found.id) \(found.number)")
         }
-        return book.withLock { $0 }.violations(final: final)
+        let violations = book.withLock { $0 }.violations(final: final)
+        guard goal > 0, !isDone else { return violations }
+        let message = "fewer than \(goal) were acknowledged: give the run more minutes"
+        return violations + [
+            Violation(check: "enough cases", subject: "creations", message: message)
+        ]
     }
 
     var summary: String {

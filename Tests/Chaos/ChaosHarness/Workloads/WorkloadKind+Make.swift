@@ -1,10 +1,10 @@
 extension WorkloadKind {
     /// Creates a new workload of this kind.
-    func make() -> any Workload {
+    func make(_ options: ChaosOptions) -> any Workload {
         switch self {
         case .register: RegisterLoad()
         case .append: AppendLoad()
-        case .create: CreateLoad()
+        case .create: CreateLoad(goal: options.cases)
         case .lifecycle: LifecycleLoad()
         case .timers: TimerLoad()
         case .feed: FeedLoad()

@@ -354,7 +354,7 @@ extension ShardCommand {
             epoch
         case .onCase, .claim, .recordClaim, .closeQueue, .beginDelivery, .endDelivery,
             .allowAutomatic, .refuseMail, .setService, .retryDeliveries, .raiseVersion, .putChunk,
-            .repairFile, .markSeen, .readMention, .onProfile, .eraseProfile:
+            .repairFile, .markSeen, .readMention, .onProfile, .eraseProfile, .skipNumbers:
             nil
         }
     }

@@ -14,6 +14,7 @@ extension CaseBook {
     /// Checks that every history is linearizable and that every acknowledged message is stored
     /// exactly once in its case.
     func check() {
+        var numbers: Set<CaseNumber> = []
         for id in caseIDs {
             let leader = world.leader(of: GroupID(shard: id.shard))
             guard let replica = leader as? ReplicaHost<CheckedShard> else {
@@ -25,6 +26,7 @@ extension CaseBook {
                     explain(id, try history(of: id, reader))
                     try countWords(in: id, reader)
                     try checkOwner(of: id, reader)
+                    try checkNumber(of: id, among: &numbers, reader)
                 }
             } catch {
                 world.fail("case \(id) can't be looked at in the end: \(error)")
@@ -105,6 +107,21 @@ extension CaseBook {
             record.status != .resolved, let owner = record.owner, world.hasLeft(owner)
         else { return }
         world.fail("case \(id) is \(record.status) with \(owner), who has left the directory")
+    }
+
+    /// Checks that a case's number is its own, and leads to its shard and its record.
+    private func checkNumber(
+        of id: CaseID,
+        among numbers: inout Set<CaseNumber>,
+        _ reader: ShardReader
+    ) throws(StoreError) {
+        guard let number = try reader.record(id)?.number else { return }
+        let found = try reader.record(numbered: number)?.id
+        let isNew = numbers.insert(number).inserted
+        let isInShard = number.shard(of: world.options.shards) == id.shard
+        if !isNew || !isInShard || number < .first || found != id {
+            world.fail("case \(id) has \(number), which is not its own")
+        }
     }
 
     private func describe(_ step: Step) -> String {

@@ -159,6 +159,7 @@ enum Conversation {
             action: action,
             salt: (0..<CaseLimits.saltBytes).map { _ in UInt8(world.draw(0...255)) },
             reopenWindow: world.options.reopenWindow,
+            shardCount: action.name == .create ? UInt32(world.options.shards) : 0,
             mail: world.options.sendsMail ? MailFacts(domain: "example.com", incarnation: 1) : nil,
             clusterVersion: world.clusterVersion
         )

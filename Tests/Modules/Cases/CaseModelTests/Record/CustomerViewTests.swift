@@ -22,7 +22,7 @@ import Testing
         #expect(record.publicAfter == 1 && record.waitsSince == Fixture.now)
         #expect(record.title == "She is rude.")
         let shown = record.redactedForRequester()
-        #expect(shown.title == "Case \(Fixture.id)" && shown.channelInfo.isEmpty)
+        #expect(shown.title == "Case #100000" && shown.channelInfo.isEmpty)
         #expect(try created { $0.title = "Lamp" }.record.publicTitle == "Lamp")
     }
 
