@@ -472,7 +472,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         get { box.value.idempotencyKey }
         _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
     }
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String {
         get { box.value.caseIDText }
         _modify { Box.makeUnique(&box); yield &box.value.caseIDText }
@@ -542,7 +542,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -655,7 +655,7 @@ public struct RedactAction: Hashable, Sendable, CallMessage {
 
 /// Asks where `RedactAction.words` would remove something.
 public struct PreviewRedactionRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
     /// See `RedactAction.words`. Required.
     public var words: [String] = []
@@ -674,7 +674,7 @@ public struct PreviewRedactionRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "words"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1037,7 +1037,7 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
 
 /// Identifies a case.
 public struct GetRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
 
     public init() {}
@@ -1052,7 +1052,7 @@ public struct GetRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1061,7 +1061,7 @@ public struct GetRequest: Hashable, Sendable, CallMessage {
 
 /// A visitor's report of what the chat has shown.
 public struct MarkSeenRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
     /// The number of the last history entry that was shown.
     public var through: UInt64 = 0
@@ -1080,7 +1080,7 @@ public struct MarkSeenRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "through"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1100,7 +1100,7 @@ public struct ChatResponse: Hashable, Sendable, CallMessage {
 
 /// A request for the people whom a note can mention.
 public struct MentionableRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
     /// The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
     /// Empty matches everybody.
@@ -1120,7 +1120,7 @@ public struct MentionableRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "words"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1147,7 +1147,7 @@ public struct MentionableResponse: Hashable, Sendable, CallMessage {
 
 /// A report that the caller has read their mention.
 public struct ReadMentionRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
     /// The number of the last history entry that was shown. A later mention stays. 0 stands for all.
     public var through: UInt64 = 0
@@ -1166,7 +1166,7 @@ public struct ReadMentionRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "through"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1643,7 +1643,7 @@ public struct ListReach: Hashable, Sendable, CallMessage {
 
 /// A request for a page of a case's history.
 public struct HistoryRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
     /// Returns only entries with a higher number.
     public var afterNumber: UInt64 = 0
@@ -1671,7 +1671,7 @@ public struct HistoryRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "after_number", 3: "page_size", 4: "whole_texts"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1702,7 +1702,7 @@ public struct HistoryResponse: Hashable, Sendable, CallMessage {
 
 /// Identifies the case to verify.
 public struct VerifyRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
 
     public init() {}
@@ -1717,7 +1717,7 @@ public struct VerifyRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -1761,7 +1761,7 @@ public struct VerifyResponse: Hashable, Sendable, CallMessage {
 
 /// Identifies a raw message.
 public struct GetRawRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
     /// An entry's number. Required.
     public var number: UInt64 = 0
@@ -1780,7 +1780,7 @@ public struct GetRawRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -2422,7 +2422,7 @@ public struct UploadResponse: Hashable, Sendable, CallMessage {
 
 /// A request for one chunk of a file.
 public struct GetFileRequest: Hashable, Sendable, CallMessage {
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     package var caseIDText: String = ""
     /// The entry's number. Required.
     public var number: UInt64 = 0
@@ -2449,7 +2449,7 @@ public struct GetFileRequest: Hashable, Sendable, CallMessage {
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "index", 4: "chunk"] }
 
-    /// The 13-character case ID. Required.
+    /// The case's ID or number. Required.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }

@@ -671,7 +671,7 @@ extension CaseClient {
 
         /// Reads one case; linearizable.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - options: The deadline and token of this call.
         public func get(
             _ caseID: CaseID,
@@ -739,7 +739,7 @@ extension CaseClient {
 
         /// Reads a page of a case's history.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - afterNumber: Returns only entries with a higher number.
         ///   - pageSize: The page size, from 1 to 500. 0 selects the default of 100.
         ///   - wholeTexts: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
@@ -758,7 +758,7 @@ extension CaseClient {
         /// Reports that the caller is viewing a case. Returns the other staff who viewed it in the last
         /// minute.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - options: The deadline and token of this call.
         /// - Returns: The viewers' names in the directory.
         public func viewers(
@@ -771,7 +771,7 @@ extension CaseClient {
         /// As a chat's visitor, reports the last history entry that was shown. Replies that were seen are
         /// not emailed. The case gets no new version, and the call is safe to repeat.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - through: The number of the last history entry that was shown.
         ///   - options: The deadline and token of this call.
         public func markSeen(
@@ -784,7 +784,7 @@ extension CaseClient {
 
         /// Tells the other side of a live chat that the caller is typing. Repeat it every three seconds.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - options: The deadline and token of this call.
         public func typing(
             in caseID: CaseID,
@@ -796,7 +796,7 @@ extension CaseClient {
         /// Lists at most 20 colleagues whom a note on the case can @mention: those who may read it. Staff
         /// only.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - words: The beginning of a name, or of a word of a display name, in any letter case. At most 320 bytes.
         ///     Empty matches everybody.
         ///   - options: The deadline and token of this call.
@@ -812,7 +812,7 @@ extension CaseClient {
         /// Takes a case out of the caller's list of mentions. The case gets no new version, and the call is
         /// safe to repeat.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - through: The number of the last history entry that was shown. A later mention stays. 0 stands for all.
         ///   - options: The deadline and token of this call.
         public func readMention(
@@ -826,7 +826,7 @@ extension CaseClient {
         /// Finds the places from which the action `redact` would remove some words, and changes nothing.
         /// For supervisors.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - words: See `RedactAction.words`. Required.
         ///   - options: The deadline and token of this call.
         public func previewRedaction(
@@ -839,7 +839,7 @@ extension CaseClient {
 
         /// Recomputes a case's audit chain from its entries.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - options: The deadline and token of this call.
         public func verify(
             _ caseID: CaseID,
@@ -850,7 +850,7 @@ extension CaseClient {
 
         /// Reads the original, unparsed message of a history entry.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - number: An entry's number. Required.
         ///   - options: The deadline and token of this call.
         /// - Returns: The message as received, at most 4 MiB.
@@ -864,7 +864,7 @@ extension CaseClient {
 
         /// Reads one chunk of a file that is attached to an entry.
         /// - Parameters:
-        ///   - caseID: The 13-character case ID. Required.
+        ///   - caseID: The case's ID or number. Required.
         ///   - number: The entry's number. Required.
         ///   - index: The index into the entry's attachments, from 0.
         ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB.

@@ -145,6 +145,7 @@ extension Session {
     fileprivate func show(_ receipt: VisitorReceipt) throws {
         let token = receipt.token.isEmpty ? "" : "token  \(receipt.token)\n"
         let state = receipt.suspended ? " (suspended: it waits in the Trash for review)" : ""
-        try show(receipt.json, "case   \(receipt.caseIDText)\(state)\n" + token)
+        let number = receipt.number == .zero ? "" : "  \(receipt.number)"
+        try show(receipt.json, "case   \(receipt.caseIDText)\(number)\(state)\n" + token)
     }
 }
