@@ -95,6 +95,7 @@ extension CaseCommand {
         in queue: QueueFacts
     ) -> CaseCommand {
         var first = CaseMessage(text: message.text, interaction: message.interaction)
+        first.isUnverified = message.isUnverified
         // Remove the message's Cc recipients, so that the new case does not inherit them.
         first.interaction?.info.removeAll {
             [Interaction.copy, Interaction.answersOurs].contains($0.name)

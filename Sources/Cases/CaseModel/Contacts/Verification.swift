@@ -5,7 +5,7 @@ import Primitives
 // A channel that can't vouch for its sender names them anonymously, beside the address that they
 // gave. The case then stands under that address at once, so that staff, export and erasure find it.
 // The customer stays unverified until somebody shows that they read our emails at that address.
-// Staff's edits and phone calls verify nobody.
+// Staff's edits and phone calls change nothing about that.
 
 extension PrincipalID {
     /// True for a customer who is known only by a name or an invalid number. Namesakes share it.
@@ -30,8 +30,8 @@ extension NewCase {
     package var isUnverified: Bool {
         guard requester.principal.isAnonymous else { return false }
         return ContactURI.mail(requester.address) != nil
-            || channel == .chat && requester.principal.isVisitor
-            || firstMessage.interaction?.isForged == true
+            || (channel == .chat || visitor != nil) && requester.principal.isVisitor
+            || firstMessage.isUnverified || firstMessage.interaction?.isForged == true
     }
 
     /// Marks the first message if an unverified customer wrote it, and not staff or a colleague.
@@ -77,7 +77,6 @@ extension CaseRecord {
             return
         }
         requester.principal = PrincipalID(uri)
-        isUnverified = true
     }
 
     /// True if `address` is the unverified customer's mailbox, with any plus tag.
