@@ -131,13 +131,6 @@ extension ServiceContext {
         }
         let given = PrincipalID(text)
         if given.isNameOnly || system.machine.state.hasKnown(given) { return given }
-        // Without its sign, a case's number could be a phone number.
-        if text.hasPrefix("#"), let number = CaseNumber(text) {
-            guard let found = try await record(numbered: number, for: actor), !found.isErased else {
-                throw WireError.noCustomer(field)
-            }
-            return found.requester.principal
-        }
         // Thirteen digits are a phone number, even if they pass for a case's ID.
         if text.contains(where: \.isLetter), let id = CaseID(text) {
             guard let shard = shard(of: id),
