@@ -39,7 +39,8 @@ KEYS = {
     "DraftSource": "number id title version",
     "EndpointTest": "setting milliseconds",
     "Entry": "number version kind at actor? role? link_sent_to? action? staff_only is_unverified text field? from? to? attachments interaction has_raw call is_redacted articles hand_over?",
-    "ArticleUse": "article offered suggested lead_thousandths scoring",
+    "ArticleUse": "article offered suggested scoring",
+    "PublicArticle": "id title text",
     "ArticleReference": "id title? version?",
     "Attachment": "file_name media_type bytes=byte_count sha256=@sha256.description is_redacted",
     "Receipt": "id=case_id version status owner? at key=idempotency_key? not_mentioned? blocked_sender? unblocked_sender? number",
@@ -50,11 +51,10 @@ KEYS = {
         first_answers=first_answer.count first_answer_average_ms=first_answer.average_ms first_answer_median_ms=first_answer.median_ms
         first_answer_p90_ms=first_answer.p90_ms solution_average_ms=solution.average_ms solution_median_ms=solution.median_ms
         solution_p90_ms=solution.p90_ms resolved_by_ai""",
-    "AssistantReport": """days handled answered resolved handed_over ended working hand_overs articles choices thresholds scoring
-        threshold_thousandths queues article_count public_count automatic_count""",
+    "AssistantReport": """days handled answered resolved handed_over ended working acknowledged hand_overs articles
+        queues article_count public_count automatic_count""",
     "HandOverCount": "reason count",
     "ArticleCounts": "id title? answered resolved handed_over inserted",
-    "ThresholdEffect": "threshold_thousandths answered right another",
     "QuestionGroup": "questions",
     "OpenQuestion": "case_id entry text at was_answered",
     "BoardResponse": "agents waiting=lines",

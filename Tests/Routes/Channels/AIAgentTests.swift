@@ -52,7 +52,7 @@ private struct Turn: Equatable {
     var sent: [String] = []
 }
 
-/// The built-in AI agent sends only articles, only to people who asked, and keeps no case.
+/// The built-in AI agent offers only articles, only to people who asked, and hides no case.
 @Suite(.short) struct AIAgentTests {
     private func withAgent(_ body: (Centre, TestNode, Outbox) async throws -> Void) async throws {
         try await withCentre { centre, node in
@@ -67,6 +67,7 @@ private struct Turn: Equatable {
                 )
             }
             try await node.ctl("queue set default --address support@example.com --ai-agent")
+            try await node.ctl("queue set default --service-level 'first-answer 1h'")
             let outbox = try await node.openOutbox()
             let settings = [
                 "desk-address": "https://desk.example.com", "ai-chat-wait": "1m",
@@ -80,109 +81,114 @@ private struct Turn: Equatable {
         }
     }
 
-    @Test func itQuotesAnArticleOnlyToASafeAddressAndHandsTheRestOver() async throws {
+    @Test func anEmailGetsArticlesInItsOneAcknowledgementAndStaysTheTeams() async throws {
         try await withAgent { centre, node, outbox in
-            let answered = try await centre.ask("ann", dark)
-            check(try await centre.turn(answered), is: Turn(sent: [fuse.text]))
+            let id = try await centre.ask("ann", "\(dark), and it smells burnt")
             let email = try await outbox.email { _ in true }
-            check(
-                email.text.hasPrefix(
-                    "Turn the lamp off, and change the fuse.\n\nhttps://desk.example.com/help/fuse"
-                ),
-                email.text
-            )
-            check(email.text, has: "An AI agent wrote this reply")
-            check(email.text, lacks: "blown")
-            check([email.subject, email["To"]], is: ["Re: Change a fuse", "ann@kund.example"])
-            check(email["In-Reply-To"], has: "@kund.example>")
-            _ = try email.html.match(
-                #"/help/fuse"[^>]*>Change a fuse</a></h2><p>Turn the lamp <strong>off</strong>"#
-            )
-            check(try await centre.show(answered).members["first_response_at"], is: .null)
-            check(
-                try await centre.ask("ann", parcel.question, "In-Reply-To: \(email["Message-ID"])"),
-                is: answered
-            )
-            check(
-                try await centre.turn(answered),
-                is: Turn(reason: "EMAIL_REPLY", sent: [fuse.text])
-            )
-            for part in [dark, fuse.title, "replied"] {
-                check(try await centre.summary(answered), has: part)
-            }
-            try await centre.ctl("case redact \(answered) --entry 1")
-            check(try await centre.summary(answered), has: fuse.title)
-            check(try await centre.history(answered).text, lacks: "dark")
+            check(email.text, has: "\(fuse.title)\nhttps://desk.example.com/help/fuse")
+            check(email.text, has: "This solved it")
+            check(email.text, lacks: "burnt")
+            check(email["To"], is: "ann@kund.example")
+            _ = try email.html.match(#"/help/fuse"[^>]*>Change a fuse</a>"#)
+            let shown = try await centre.show(id)
+            check(shown["status"], is: "new")
+            check(shown["answer_due"] != .null, "its SLA runs")
 
-            let reasons = [
-                ("\(dark). I want to talk to a person.", "ASKED_FOR_PERSON"),
-                ("\(dark). I will sue you.", "LEGAL"), (unclear, "UNSURE"),
-                (refund.question, "NOT_APPROVED"), ("Xylophone zygote", "NO_MATCH"),
-            ]
-            for (text, reason) in reasons {
-                check(try await centre.turn(centre.ask("ben", text)), is: Turn(reason: reason))
-            }
+            let eva = try await node.add("eva")
+            try await node.ctl("agent presence available", as: eva)
+            try await until("it is assigned") { try await centre.show(id)["owner"] == "eva" }
+            let desk = try await node.signIn("eva")
+            try await desk.visit("/desk/mine/\(id)")
+            desk.see("offering “\(fuse.title)”", in: "#log")
 
-            let proof =
-                "Authentication-Results: mx.example.com; dmarc=pass header.from=kund.example"
-            var doubtful = [
-                try await node.beginChat(dark, ["form": true, "address": "victim@else.example"]).id
-            ]
-            for header in [
-                "Auto-Submitted: auto-generated", "List-Id: <lamps.kund.example>",
-                "Reply-To: victim@else.example", proof.replacing("pass", with: "fail"),
-            ] {
-                doubtful.append(try await centre.ask("cai", dark, header))
-            }
-            for id in doubtful { check(try await centre.get(id)["status"], is: "CASE_STATUS_NEW") }
+            // A mail scanner opens the link, and only the customer presses the button.
+            let ann = Session(node)
+            try await ann.open(link: email.text.match(#"http\S+/case/works#\S+"#))
+            check(try await centre.show(id)["status"], is: "assigned")
+            try await ann.press("Yes, this solved it")
+            check(try await centre.show(id)["status"], is: "closed")
+            ann.see(fuse.title, in: "#log")
+            check(try await centre.ctl("assistant report")[0]["resolved"], is: 1)
 
-            _ = try await centre.ask("bo", dark, proof)
-            let proved = try await outbox.email { $0.recipient == "bo@kund.example" }
+            // With acknowledgements on, there is still one email.
+            try await node.ctl("queue set default --acknowledge")
+            _ = try await centre.ask("bo", dark)
             check(
-                [proved.subject, proved["To"].filter { $0 != "\"" }],
-                is: ["Re: \(dark)", "Victim <bo@kund.example>"]
+                try await outbox.email { $0.recipient == "bo@kund.example" }.text,
+                has: fuse.title
             )
-
-            for (limit, sender) in [("automatic-mails", "loop+"), ("acknowledgements", "loop")] {
-                try await node.set(limit, to: "1")
-                _ = try await centre.turn(centre.ask("\(sender)1", dark))
-                check(
-                    try await centre.turn(centre.ask("\(sender)2", dark)),
-                    is: Turn(reason: "NO_SAFE_ADDRESS")
-                )
-            }
-            try await node.ctl("queue set default --no-ai-agent")
-            check(try await centre.get(centre.ask("dan", dark))["status"], is: "CASE_STATUS_NEW")
-            check(
-                try outbox.emails().map(\.recipient).filter { !$0.hasPrefix("loop") }.sorted(),
-                is: ["ann@kund.example", "bo@kund.example"]
-            )
+            check(try outbox.emails().count, is: 2)
         }
     }
 
-    @Test func inAChatItOffersTitlesTriesTwiceAndGivesWayToPeople() async throws {
+    @Test func onlyApprovedArticlesGoOutAndOnlyToASafeAddress() async throws {
         try await withAgent { centre, node, outbox in
-            let chat = try await node.beginChat(unclear)
-            let titles = try require(await centre.turn(chat.id).sent.first)
-            check(
-                Set(titles.components(separatedBy: "\n")).isSuperset(of: [
-                    parcel.title, returns.title,
-                ]),
-                titles
-            )
-            for line in [returns.title, "Thanks, that helped!"] {
-                check(try await centre.say(line, in: chat).sent, is: [titles, returns.text])
+            var silent: [String] = []
+            for text in ["Hello", "Xylophone zygote", refund.question, secret.question] {
+                silent.append(try await centre.ask("ben", text))
             }
-            check(try await centre.get(chat.id)["owner"], is: "AI agent")
-            check(try await centre.say(dark, in: chat).sent, is: [titles, returns.text, fuse.text])
-            check(try await centre.say(parcel.question, in: chat).reason, is: "TRIED_TWICE")
+            for header in [
+                "Auto-Submitted: auto-generated", "List-Id: <lamps.kund.example>",
+                "Reply-To: victim@else.example",
+                "Authentication-Results: mx.example.com; dmarc=fail header.from=kund.example",
+            ] {
+                silent.append(try await centre.ask("cai", dark, header))
+            }
 
-            // An ordinary agent gets what is handed over, and may take what is not.
+            // A form's address was only typed, so its email has no word of the visitor's.
+            let form: JSON = [
+                "form": true, "address": "dan@else.example", "name": "Pills", "subject": "Pills",
+            ]
+            try await node.set("automatic-mails", to: "1")
+            let sent = try await node.beginChat("\(dark). Buy pills.", form).id
+            let email = try await outbox.email { _ in true }
+            check(email.text, has: fuse.title)
+            check((email.text + email.subject + email["To"]).lowercased(), lacks: "pills")
+            check(try await centre.show(sent)["status"], is: "new")
+            silent.append(try await node.beginChat(dark, form).id)
+
+            try await centre.ctl("trigger add Quiet --word quiet --no-acknowledgement")
+            silent.append(try await centre.ask("eli", "\(dark). Be quiet."))
+            try await node.ctl("queue set default --no-ai-agent")
+            silent.append(try await centre.ask("fay", dark))
+            for id in silent {
+                check(try await centre.show(id)["status"], is: "new")
+                check(try await centre.history(id).having("kind", "ENTRY_KIND_COMMENT"), is: [])
+            }
+        }
+    }
+
+    @Test func inAChatItOffersArticlesTriesTwiceAndGivesWayToPeople() async throws {
+        try await withAgent { centre, node, outbox in
+            let chat = try await node.beginChat("Hi")
+            check(try await centre.turn(chat.id), is: Turn(sent: ["Hi! What is your question?"]))
+            let titles = try require(await centre.say(unclear, in: chat).sent.last)
+            for title in [parcel.title, returns.title] { check(titles, has: title) }
+            let again = try require(await centre.say("Thanks, that helped!", in: chat).sent.last)
+            check(again, has: "Did that help")
+            check(try await centre.get(chat.id)["owner"], is: "AI agent")
+            check(try await centre.say(dark, in: chat).sent.last ?? "", has: fuse.title)
+            check(try await centre.say(parcel.question, in: chat).reason, is: "TRIED_TWICE")
+            for part in [dark, fuse.title] { check(try await centre.summary(chat.id), has: part) }
+
+            let (helped, asking) = try await (node.beginChat(dark), node.beginChat(dark))
+            for id in [helped.id, asking.id] { _ = try await centre.turn(id) }
+            check(
+                try await node.ctl("chat read fuse", as: helped.visitor)[0]["text"].text,
+                is: fuse.text
+            )
+            try await node.ctl("chat helped", as: helped.visitor)
+            check(try await centre.show(helped.id)["status"], is: "closed")
+            try await node.ctl("chat person", as: asking.visitor)
+            check(try await centre.turn(asking.id).reason, is: "ASKED_FOR_PERSON")
+            try await centre.ctl("case redact \(asking.id) --entry 1")
+            check(try await centre.summary(asking.id), has: fuse.title)
+            check(try await centre.history(asking.id).text, lacks: "dark")
+
+            // An ordinary agent gets what is escalated, and may take what is not.
             let eva = try await node.add("eva") { $0.maximum = 50 }
             let (taken, left) = try await (node.beginChat(dark).id, node.beginChat(dark).id)
-            for id in [taken, left] {
-                check(try await centre.turn(id), is: Turn(sent: [fuse.text]))
-            }
+            for id in [taken, left] { check(try await centre.turn(id).reason, is: "") }
             for id in [taken, chat.id] { try await node.ctl("case assign-to-me \(id)", as: eva) }
             check(try await centre.ctl("case list --owner 'AI agent'").texts("id"), is: [left])
             try await node.ctl("queue set default --no-ai-agent")
@@ -193,20 +199,66 @@ private struct Turn: Equatable {
         }
     }
 
-    @Test func aTimerHandsOverAChatThatGetsNoFurther() async throws {
+    @Test func aChatOnWhichItHasNothingToSayStaysNewAndAnUrgentOneIsUrgent() async throws {
         try await withAgent { centre, node, _ in
-            let id = try await node.beginChat(unclear).id
-            check(try await centre.turn(id).reason, is: "")
-            node.advance(by: .minutes(11))
-            try await until("the chat goes to people") {
-                try await centre.get(id)["status"] == "CASE_STATUS_ESCALATED"
+            for (text, priority) in [
+                ("Xylophone zygote", "normal"), ("Talk to a person", "normal"),
+                ("\(dark). This is urgent!", "urgent"),
+            ] {
+                let id = try await node.beginChat(text).id
+                let expected: JSON = ["new", .string(priority)]
+                check(try await centre.show(id).pick("status", "priority"), is: expected)
+                check(try await centre.history(id).having("to", "AI agent"), is: [])
             }
-            for part in [unclear, parcel.title] { check(try await centre.summary(id), has: part) }
+            let chat = try await node.beginChat(dark)
+            _ = try await centre.turn(chat.id)
+            check(try await centre.say("This is urgent!", in: chat).reason, is: "URGENT")
+            check(try await centre.show(chat.id)["priority"], is: "urgent")
         }
     }
 
-    /// An order after a short question is handed over as a second matter. After this one, answers
-    /// are sent and can be checked.
+    @Test func twoMinutesOfSilenceGiveEveryAIAgentsCaseToPeople() async throws {
+        try await withAgent { centre, node, _ in
+            try await node.ctl("queue set default --ai-sends-unseen")
+            let robot = try await node.add("robot", .aiAgent) { $0.queues = ["default"] }
+            let (crashed, answered) = try await (centre.create(), centre.create())
+            try await node.ctl("case assign-to-me \(crashed)", as: robot)
+            try await node.ctl("case comment \(answered) 'Restart it.'", as: robot)
+            let chat = try await node.beginChat(unclear)
+            let due = try await centre.show(chat.id)["answer_due"]
+            check(due != .null, "the SLA runs from the first line")
+            check(try await centre.turn(chat.id).reason, is: "")
+            node.advance(by: .seconds(121))
+            for (id, status) in [(chat.id, "escalated"), (answered, "escalated"), (crashed, "new")]
+            {
+                try await until("the case goes to people") {
+                    try await centre.show(id)["status"].text == status
+                }
+                check(try await centre.show(id)["answer_due"] != .null, "its SLA runs")
+            }
+            check(try await centre.show(chat.id)["answer_due"], is: due)
+            check(try await centre.summary(chat.id), has: parcel.title)
+            // The visitor was only reading.
+            try await node.ctl("chat helped", as: chat.visitor)
+            check(try await centre.show(chat.id)["status"], is: "closed")
+        }
+    }
+
+    @Test(.long) func aChatIsEscalatedWhenItsVisitorLeaves() async throws {
+        try await withAgent { centre, node, _ in
+            let chat = try await node.beginChat(dark)
+            _ = try await centre.turn(chat.id)
+            let request = WatchRequest.with { ($0.caseIDText, $0.hints) = (chat.id, true) }
+            for try await _ in try chat.visitor.cases.watch(request, includesHeartbeats: true) {
+                break
+            }
+            try await until("the chat is escalated") {
+                try await centre.turn(chat.id).reason == "LEFT"
+            }
+        }
+    }
+
+    /// A question that matches also with an order after it, so that there are offers to check.
     private static let wordy = """
         Since the thunderstorm on Monday evening my brass reading lamp stays dark, although the bulb \
         looks fine, the cable sits firmly, the switch clicks and the kitchen socket powers our toaster
@@ -280,14 +332,14 @@ private struct Turn: Equatable {
                 try await !centre.ctl("assistant suggest '\(dark)'").items.isEmpty
                     && paths.value.count > 1
             }
-            var (byEmail, inChats) = ([String](), [String]())
+            var (emailed, inChats) = (0, [String]())
             for (number, text) in texts.enumerated() {
-                let (emailed, chat) = try await (
-                    centre.ask("n\(number)", text), node.beginChat(text)
-                )
-                byEmail += try await centre.turn(emailed).sent
+                let (id, chat) = try await (centre.ask("n\(number)", text), node.beginChat(text))
+                emailed += try await centre.history(id).having("kind", "ENTRY_KIND_COMMENT").items
+                    .count
+                guard try await centre.get(chat.id)["status"] != "CASE_STATUS_NEW" else { continue }
                 _ = try await centre.turn(chat.id)
-                // A visitor may also claim to have been offered the internal article.
+                // A visitor may also ask for the internal article by its title.
                 inChats += try await centre.say(secret.title, in: chat).sent
                 for entry in try await centre.history(chat.id, as: chat.visitor).items.dropFirst()
                 where entry["role"] != "ROLE_REQUESTER" {
@@ -298,19 +350,19 @@ private struct Turn: Equatable {
             }
             check(Set(paths.value), is: ["/v1/embeddings"])
             let sendable = [fuse, parcel, returns]
-            check(byEmail.count >= texts.count / 10, "\(byEmail.count) emails")
+            check(emailed >= texts.count / 10, "\(emailed) emails")
             check(inChats.count >= texts.count / 4, "\(inChats.count) lines")
-            check(Set(byEmail).subtracting(sendable.map(\.text)), is: [])
             let lines = Set(inChats.flatMap { $0.components(separatedBy: "\n") })
-            check(lines.subtracting(sendable.flatMap { [$0.title, $0.text] }), is: [])
-            try await until("all answers are emailed") {
-                try outbox.emails().count >= byEmail.count
-            }
-            // Only the links to the case differ, so no email repeats a word of its customer's.
+            check(lines.subtracting(sendable.map(\.title)), is: [])
+            try await until("all offers are emailed") { try outbox.emails().count >= emailed }
+            // Only the articles and the case differ, so no email repeats a word of its customer's.
             let bodies = Set(
-                try outbox.emails().map { $0.text.replacing(/ccl_\S+|\[Case \w+\]/, with: "") }
+                try outbox.emails().map { email in
+                    sendable.reduce(email.text) { $0.replacing($1.title, with: "") }
+                        .replacing(/http\S+|\[Case \w+\]|\d|\s/, with: "")
+                }
             )
-            check(bodies.count <= sendable.count, "\(bodies)")
+            check(bodies.count == 1, "\(bodies)")
         }
     }
 }

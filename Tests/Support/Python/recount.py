@@ -150,8 +150,8 @@ class Life:
             self.only_thanks = not had_contact and not self.has_call
             if self.only_thanks or "resolution" in self.facts:
                 self.facts.setdefault("thanks", self.fact(self.actor, thanks=1))
-        if self.before in LIVE and self.action == "accept-solution":
-            self.facts["ai"] = self.fact(self.former_owner, resolved_by_ai=1)
+        if self.before in LIVE and self.action == "accept-solution" and not self.answers:
+            self.facts["ai"] = self.fact(self.former_owner if self.former_owner in self.robots else "AI agent", resolved_by_ai=1)
         elif (self.before in LIVE and "resolution" not in self.facts and self.action != "merge" and not self.only_thanks
               and (self.status == "resolved" or self.status == "closed" and had_contact)):
             at_once = had_contact and not self.needed_more and not self.transfers and len(self.workers) < 2
@@ -185,7 +185,7 @@ class Life:
         comments = [entry for entry in entries if entry["kind"] == "comment"]
         has_asked = (self.before is None or self.role == "requester" and (comments or self.action == "reject-solution")
                      or any(entry["field"] == "third-party" and (self.action or detail(entry, "answers-our-mail") != "no") for entry in comments))
-        if is_answer or comments and self.role == "ai-agent" or self.status in ("pending", "resolved", "closed") and not self.is_merged:
+        if is_answer or self.status in ("pending", "resolved", "closed") and not self.is_merged:
             self.waits_since = None
         elif has_asked:
             self.waits_since = self.waits_since or self.at

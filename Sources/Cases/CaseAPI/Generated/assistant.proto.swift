@@ -85,7 +85,7 @@ public struct Suggestion: Hashable, Sendable, CallMessage {
     public var language: String = ""
     /// True if customers may read the article.
     public var isPublic: Bool = false
-    /// True if the AI agent may send the article: it is public, has a text, is approved for that, and
+    /// True if the AI agent may offer the article: it is public, has a text, is approved for that, and
     /// is no sample.
     public var isSendable: Bool = false
     /// The similarity to the question, from 0 to 1,000.

@@ -6,7 +6,7 @@ import Primitives
 public enum AssistedKind: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
-    /// An AI agent quoted an article.
+    /// An AI agent offered articles.
     case answered = 1
     /// The customer accepted its answer.
     case resolved = 2
@@ -47,13 +47,14 @@ public struct AssistantReportRequest: Hashable, Sendable, CallMessage {
 public struct AssistantReport: Hashable, Sendable, CallMessage {
     /// The number of days that the report covers.
     public var days: UInt32 = 0
-    /// The cases that an AI agent has had: the sum of `resolved`, `handed_over`, `ended` and `working`.
+    /// The cases that an AI agent has had, or offered articles in: the sum of `resolved`,
+    /// `handed_over`, `ended`, `working` and `acknowledged`.
     public var handled: UInt64 = 0
-    /// The cases in which it quoted an article.
+    /// The cases in which it offered articles.
     public var answered: UInt64 = 0
-    /// The cases that the customer closed by accepting its answer.
+    /// The cases that the customer closed by saying that it helped, before a person had replied.
     public var resolved: UInt64 = 0
-    /// The cases that went on to people.
+    /// The cases that it had, and that went on to people.
     public var handedOver: UInt64 = 0
     /// The cases that the customer closed without accepting an answer.
     public var ended: UInt64 = 0
@@ -63,14 +64,6 @@ public struct AssistantReport: Hashable, Sendable, CallMessage {
     public var handOvers: [HandOverCount] = []
     /// The articles that were used, the most used first.
     public var articles: [ArticleCounts] = []
-    /// The cases in which an agent replied after articles were searched with `scoring`.
-    public var choices: UInt64 = 0
-    /// The effect that each threshold would have had on those cases, in ascending order.
-    public var thresholds: [ThresholdEffect] = []
-    /// The present way of scoring.
-    public var scoring: Scoring?
-    /// Its threshold, from 0 to 1,000.
-    public var thresholdThousandths: UInt32 = 0
     /// The queues in which the built-in AI agent answers.
     public var queues: [String] = []
     /// The number of articles.
@@ -81,19 +74,18 @@ public struct AssistantReport: Hashable, Sendable, CallMessage {
     public var automaticCount: UInt32 = 0
     /// The number of made-up articles from the samples, which no person has edited.
     public var sampleCount: UInt32 = 0
+    /// The other cases whose acknowledgement offered articles. People have had them from the start.
+    public var acknowledged: UInt64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(370, self.acknowledged)
         writer.plain(18, self.sampleCount)
         writer.plain(17, self.automaticCount)
         writer.plain(16, self.publicCount)
         writer.plain(15, self.articleCount)
         writer.repeated(14, self.queues)
-        writer.plain(13, self.thresholdThousandths)
-        writer.optional(12, self.scoring)
-        writer.repeated(11, self.thresholds)
-        writer.plain(10, self.choices)
         writer.repeated(9, self.articles)
         writer.repeated(8, self.handOvers)
         writer.plain(7, self.working)
@@ -115,18 +107,15 @@ public struct AssistantReport: Hashable, Sendable, CallMessage {
         self.working = try reader.plain(7)
         self.handOvers = try reader.repeated(8)
         self.articles = try reader.repeated(9)
-        self.choices = try reader.plain(10)
-        self.thresholds = try reader.repeated(11)
-        self.scoring = try reader.known(12)
-        self.thresholdThousandths = try reader.plain(13)
         self.queues = try reader.repeated(14)
         self.articleCount = try reader.plain(15)
         self.publicCount = try reader.plain(16)
         self.automaticCount = try reader.plain(17)
         self.sampleCount = try reader.plain(18)
+        self.acknowledged = try reader.plain(370)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "handled", 3: "answered", 4: "resolved", 5: "handed_over", 6: "ended", 7: "working", 8: "hand_overs", 9: "articles", 10: "choices", 11: "thresholds", 12: "scoring", 13: "threshold_thousandths", 14: "queues", 15: "article_count", 16: "public_count", 17: "automatic_count", 18: "sample_count"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "handled", 3: "answered", 4: "resolved", 5: "handed_over", 6: "ended", 7: "working", 8: "hand_overs", 9: "articles", 14: "queues", 15: "article_count", 16: "public_count", 17: "automatic_count", 18: "sample_count", 370: "acknowledged"] }
 }
 
 /// The number of hand-overs for one reason.
@@ -157,9 +146,9 @@ public struct ArticleCounts: Hashable, Sendable, CallMessage {
     public var id: String = ""
     /// Its title. Empty if the article has been removed.
     public var title: String = ""
-    /// The cases in which an AI agent quoted it.
+    /// The cases in which an AI agent offered it.
     public var answered: UInt64 = 0
-    /// Those of them in which the customer accepted it, as the last article quoted.
+    /// Those of them in which the customer said that an offered article helped.
     public var resolved: UInt64 = 0
     /// Those of them that went on to people.
     public var handedOver: UInt64 = 0
@@ -205,36 +194,6 @@ public struct ArticleCountsResponse: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles"] }
-}
-
-/// The answers that one threshold would have given, judged by the agents' own choices.
-public struct ThresholdEffect: Hashable, Sendable, CallMessage {
-    /// The threshold, from 0 to 1,000.
-    public var thresholdThousandths: UInt32 = 0
-    /// The cases in which the best suggestion's lead reached the threshold.
-    public var answered: UInt64 = 0
-    /// Those of them in which the agent sent that article.
-    public var right: UInt64 = 0
-    /// Those of them in which the agent sent another article. In the rest, the agent sent none.
-    public var another: UInt64 = 0
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.another)
-        writer.plain(3, self.right)
-        writer.plain(2, self.answered)
-        writer.plain(1, self.thresholdThousandths)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.thresholdThousandths = try reader.plain(1)
-        self.answered = try reader.plain(2)
-        self.right = try reader.plain(3)
-        self.another = try reader.plain(4)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "threshold_thousandths", 2: "answered", 3: "right", 4: "another"] }
 }
 
 /// Selects the cases behind a number.
@@ -343,7 +302,7 @@ public struct OpenQuestion: Hashable, Sendable, CallMessage {
     public var text: String = ""
     /// The time at which the case was created.
     package var atMs: Int64 = 0
-    /// True if the AI agent quoted an article, which did not help.
+    /// True if the AI agent offered articles, which did not help.
     public var wasAnswered: Bool = false
 
     public init() {}

@@ -1122,8 +1122,8 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.helpers }
         _modify { Box.makeUnique(&box); yield &box.value.helpers }
     }
-    /// If true, the built-in AI agent gets the new emails and chats first. It quotes an article that
-    /// may be sent automatically, or escalates to the queue's agents.
+    /// If true, the built-in AI agent offers articles: in the acknowledgement of a new email or form,
+    /// and in a new chat, which it has until it escalates.
     public var aiAgent: Bool {
         get { box.value.aiAgent }
         _modify { Box.makeUnique(&box); yield &box.value.aiAgent }

@@ -15,7 +15,7 @@ public struct Article: Hashable, Sendable, CallMessage {
     public var language: String = ""
     /// True if anybody may read the title and the text. Otherwise the article is internal.
     public var isPublic: Bool = false
-    /// True if the AI agent may send the article by itself. It must then be public and have a text.
+    /// True if the AI agent may offer the article. It must then be public and have a text.
     public var isAutomatic: Bool = false
     /// Example questions that the article answers. They improve matching, and customers never see them.
     /// At most 1,000 of 1,024 bytes each, and 32,768 bytes together with the text.

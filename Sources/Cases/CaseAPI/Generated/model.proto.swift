@@ -253,36 +253,30 @@ public enum HandOverReason: UInt8, ProtoEnumeration {
 
     /// The customer asked for a person.
     case askedForPerson = 1
-    /// The case is urgent.
+    /// The case is urgent. An AI agent that gives this reason also sets that priority.
     case urgent = 2
     /// The customer spoke of legal action.
     case legal = 3
     /// No article matched.
     case noMatch = 4
-    /// The best article may not be sent automatically.
-    case notApproved = 5
     /// Two tries have not helped.
     case triedTwice = 6
-    /// The customer replied to its answer, by email or on their page.
+    /// The customer of a chat went on by email, or on their page.
     case emailReply = 7
-    /// The customer stayed silent for the queue's time.
+    /// The customer stayed silent for two minutes.
     case silence = 8
     /// The customer said that the answer did not help.
     case rejected = 9
-    /// The customer may get no automatic email: the address is unverified, or a machine wrote.
-    case noSafeAddress = 10
     /// The AI agent was switched off, or could not work.
     case unavailable = 11
     /// A person took or moved the case.
     case takenOver = 12
     /// Any other reason, or none was given.
     case other = 13
-    /// The best article's lead was below the threshold.
-    case unsure = 14
     /// The AI agent did not answer in time.
     case late = 15
-    /// Its email could not be delivered.
-    case undelivered = 16
+    /// The chat's visitor left.
+    case left = 17
 
     public var label: String {
         switch self {
@@ -290,18 +284,15 @@ public enum HandOverReason: UInt8, ProtoEnumeration {
         case .urgent: "urgent"
         case .legal: "legal"
         case .noMatch: "no-match"
-        case .notApproved: "not-approved"
         case .triedTwice: "tried-twice"
         case .emailReply: "email-reply"
         case .silence: "silence"
         case .rejected: "rejected"
-        case .noSafeAddress: "no-safe-address"
         case .unavailable: "unavailable"
         case .takenOver: "taken-over"
         case .other: "other"
-        case .unsure: "unsure"
         case .late: "late"
-        case .undelivered: "undelivered"
+        case .left: "left"
         }
     }
 }
@@ -446,7 +437,7 @@ public enum CallState: UInt8, ProtoEnumeration {
     }
 }
 
-/// A way of scoring how well an article matches a question. Each has a threshold of its own.
+/// A way of scoring how well an article matches a question.
 public enum Scoring: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8
 
@@ -834,12 +825,10 @@ public struct ArticleReference: Hashable, Sendable, ProtoMessage {
 public struct ArticleUse: Hashable, Sendable, ProtoMessage {
     /// The article that the reply quotes, if any.
     public var article: ArticleReference?
-    /// The articles whose titles an AI agent offered instead of an answer. At most three.
+    /// The articles that an AI agent offered, in a chat or in the acknowledgement. At most three.
     public var offered: [ArticleReference]
     /// The IDs of the articles that were suggested, best first. At most three.
     public var suggested: [String]
-    /// The best suggestion's lead over the second, from 0 to 1,000.
-    public var leadThousandths: UInt32
     /// The way of scoring. Set if suggestions were computed, even if there were none.
     public var scoring: Scoring?
 
@@ -847,19 +836,16 @@ public struct ArticleUse: Hashable, Sendable, ProtoMessage {
         article: ArticleReference? = nil,
         offered: [ArticleReference] = [],
         suggested: [String] = [],
-        leadThousandths: UInt32 = 0,
         scoring: Scoring? = nil
     ) {
         self.article = article
         self.offered = offered
         self.suggested = suggested
-        self.leadThousandths = leadThousandths
         self.scoring = scoring
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.optional(5, self.scoring)
-        writer.plain(4, self.leadThousandths)
         writer.repeated(3, self.suggested)
         writer.repeated(2, self.offered)
         writer.optional(1, self.article)
@@ -869,7 +855,6 @@ public struct ArticleUse: Hashable, Sendable, ProtoMessage {
         self.article = try reader.optional(1)
         self.offered = try reader.repeated(2)
         self.suggested = try reader.repeated(3)
-        self.leadThousandths = try reader.plain(4)
         self.scoring = try reader.optional(5)
     }
 
@@ -877,12 +862,11 @@ public struct ArticleUse: Hashable, Sendable, ProtoMessage {
         guard left.article == right.article else { return false }
         guard left.offered == right.offered else { return false }
         guard left.suggested.hasSameBytes(as: right.suggested) else { return false }
-        guard left.leadThousandths == right.leadThousandths else { return false }
         guard left.scoring == right.scoring else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "article", 2: "offered", 3: "suggested", 4: "lead_thousandths", 5: "scoring"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "article", 2: "offered", 3: "suggested", 5: "scoring"] }
 }
 
 /// The target of an escalation.

@@ -90,7 +90,7 @@ extension ArticleRecord {
     /// True for a made-up article that the cluster wrote, and that no person has edited.
     package var isSample: Bool { changedBy == nil }
 
-    /// True if the AI agent may send the article to a real customer.
+    /// True if the AI agent may offer the article to a real customer.
     package var isSendable: Bool { isAutomatic && !isSample }
 
     /// The earlier versions that have a row, oldest first: the latest ones, and those that brought

@@ -290,22 +290,6 @@ extension ClusterSettings {
             { assign(span($1, in: aiWaitBounds), to: &$0.aiChatWait) }
         ),
         row(
-            "ai-threshold",
-            Threshold.form,
-            "0.20",
-            "The AI agent answers by itself if the best article's score leads the second by this much.",
-            { $0.piecesThreshold.description },
-            { assign(Threshold($1), to: &$0.piecesThreshold) }
-        ),
-        row(
-            "ai-threshold-mixed",
-            Threshold.form,
-            "0.20",
-            "As ai-threshold, for the scores that are mixed with those of the model at embedding-url.",
-            { $0.mixedThreshold.description },
-            { assign(Threshold($1), to: &$0.mixedThreshold) }
-        ),
-        row(
             "embedding-url",
             ModelEndpoint.urlForm,
             "",
@@ -373,7 +357,7 @@ extension ClusterSettings {
             "automatic-mails",
             "a number from 1 to 1000",
             "4",
-            "Acknowledgements that one mail address gets in an hour, at most. The AI agent may send as many answers.",
+            "Acknowledgements that one mail address gets in an hour, at most.",
             { String($0.automaticMails) },
             { assign(rate($1).flatMap { $0 <= 1_000 ? $0 : nil }, to: &$0.automaticMails) }
         ),
@@ -381,7 +365,7 @@ extension ClusterSettings {
             "acknowledgements",
             "a number from 1 to 1000000",
             "200",
-            "Acknowledgements that leave in an hour altogether, at most: as many as the busiest hour brings cases by mail. The AI agent may send as many answers.",
+            "Acknowledgements that leave in an hour altogether, at most: as many as the busiest hour brings cases by mail.",
             { String($0.acknowledgements) },
             { assign(rate($1), to: &$0.acknowledgements) }
         ),

@@ -100,16 +100,8 @@ package struct ClusterSettings: Hashable, Sendable {
     /// The server of the language model that writes drafts and summaries.
     package internal(set) var languageModel = ModelEndpoint()
 
-    var piecesThreshold = Threshold(thousandths: 200)
-    var mixedThreshold = Threshold(thousandths: 200)
-
     /// Creates the default settings.
     package init() {}
-
-    /// The lead from which the AI agent answers by itself, in thousandths.
-    package func aiThreshold(for scoring: Scoring) -> UInt32 {
-        (scoring == .mixed ? mixedThreshold : piecesThreshold).thousandths
-    }
 
     /// The documentation of one setting.
     package struct Description: Hashable, Sendable {

@@ -10,7 +10,7 @@ enum WorkStage 0 WORK_STAGE_UNSPECIFIED 1 WORK_STAGE_UNASSIGNED 2 WORK_STAGE_TO_
 enum Channel 0 CHANNEL_UNSPECIFIED 1 CHANNEL_EMAIL 2 CHANNEL_CHAT 3 CHANNEL_CALL 4 CHANNEL_API
 enum LinkKind 0 LINK_KIND_UNSPECIFIED 1 LINK_KIND_FOLLOW_UP_OF 2 LINK_KIND_RELATED_TO 3 LINK_KIND_FOLLOWED_UP_BY 4 LINK_KIND_MERGED_INTO 5 LINK_KIND_MERGED_FROM
 enum SpamReason 0 SPAM_REASON_UNSPECIFIED 1 SPAM_REASON_TRIGGER 2 SPAM_REASON_BLOCKED_SENDER 3 SPAM_REASON_MARKED 4 SPAM_REASON_SUSPENDED 5 SPAM_REASON_HONEYPOT
-enum HandOverReason 0 HAND_OVER_REASON_UNSPECIFIED 1 HAND_OVER_REASON_ASKED_FOR_PERSON 2 HAND_OVER_REASON_URGENT 3 HAND_OVER_REASON_LEGAL 4 HAND_OVER_REASON_NO_MATCH 5 HAND_OVER_REASON_NOT_APPROVED 6 HAND_OVER_REASON_TRIED_TWICE 7 HAND_OVER_REASON_EMAIL_REPLY 8 HAND_OVER_REASON_SILENCE 9 HAND_OVER_REASON_REJECTED 10 HAND_OVER_REASON_NO_SAFE_ADDRESS 11 HAND_OVER_REASON_UNAVAILABLE 12 HAND_OVER_REASON_TAKEN_OVER 13 HAND_OVER_REASON_OTHER 14 HAND_OVER_REASON_UNSURE 15 HAND_OVER_REASON_LATE 16 HAND_OVER_REASON_UNDELIVERED
+enum HandOverReason 0 HAND_OVER_REASON_UNSPECIFIED 1 HAND_OVER_REASON_ASKED_FOR_PERSON 2 HAND_OVER_REASON_URGENT 3 HAND_OVER_REASON_LEGAL 4 HAND_OVER_REASON_NO_MATCH 6 HAND_OVER_REASON_TRIED_TWICE 7 HAND_OVER_REASON_EMAIL_REPLY 8 HAND_OVER_REASON_SILENCE 9 HAND_OVER_REASON_REJECTED 11 HAND_OVER_REASON_UNAVAILABLE 12 HAND_OVER_REASON_TAKEN_OVER 13 HAND_OVER_REASON_OTHER 15 HAND_OVER_REASON_LATE 17 HAND_OVER_REASON_LEFT
 enum SenderKind 0 SENDER_KIND_UNSPECIFIED 1 SENDER_KIND_OTHER 2 SENDER_KIND_CUSTOMER 3 SENDER_KIND_PARTICIPANT 4 SENDER_KIND_MACHINE
 enum HoldReason 0 HOLD_REASON_UNSPECIFIED 1 HOLD_REASON_CANCELLED 2 HOLD_REASON_NEW_MESSAGE 3 HOLD_REASON_NEW_OWNER 4 HOLD_REASON_OTHER_REPLY 5 HOLD_REASON_NEW_RECIPIENT 6 HOLD_REASON_CASE_ENDED 7 HOLD_REASON_MERGED 8 HOLD_REASON_AUTHOR_REMOVED 9 HOLD_REASON_REFUSED 10 HOLD_REASON_MAILBOX_UNREAD 11 HOLD_REASON_RESTORED
 enum ReplyState 0 REPLY_STATE_UNSPECIFIED 1 REPLY_STATE_SENT 2 REPLY_STATE_SEEN 3 REPLY_STATE_EMAILED 4 REPLY_STATE_NO_ADDRESS
@@ -274,7 +274,6 @@ message AssistantReport
 message HandOverCount
 message ArticleCounts
 message ArticleCountsResponse
-message ThresholdEffect
 message AssistedCasesRequest
 message AssistedCasesResponse
 message OpenQuestionsResponse
@@ -370,7 +369,6 @@ field ArticleReference 3 version version uint64 plain
 field ArticleUse 1 article article ArticleReference optional
 field ArticleUse 2 offered offered ArticleReference repeated
 field ArticleUse 3 suggested suggested string repeated
-field ArticleUse 4 lead_thousandths leadThousandths uint32 plain
 field ArticleUse 5 scoring scoring Scoring optional
 field EscalationTarget 1 queue queue string optional target
 field EscalationTarget 2 team team string optional target
@@ -1418,15 +1416,12 @@ field AssistantReport 6 ended ended uint64 plain
 field AssistantReport 7 working working uint64 plain
 field AssistantReport 8 hand_overs handOvers HandOverCount repeated
 field AssistantReport 9 articles articles ArticleCounts repeated
-field AssistantReport 10 choices choices uint64 plain
-field AssistantReport 11 thresholds thresholds ThresholdEffect repeated
-field AssistantReport 12 scoring scoring Scoring plain
-field AssistantReport 13 threshold_thousandths thresholdThousandths uint32 plain
 field AssistantReport 14 queues queues string repeated
 field AssistantReport 15 article_count articleCount uint32 plain
 field AssistantReport 16 public_count publicCount uint32 plain
 field AssistantReport 17 automatic_count automaticCount uint32 plain
 field AssistantReport 18 sample_count sampleCount uint32 plain
+field AssistantReport 370 acknowledged acknowledged uint64 plain
 field HandOverCount 1 reason reason HandOverReason plain
 field HandOverCount 2 count count uint64 plain
 field ArticleCounts 1 id id string plain
@@ -1436,10 +1431,6 @@ field ArticleCounts 4 resolved resolved uint64 plain
 field ArticleCounts 5 handed_over handedOver uint64 plain
 field ArticleCounts 6 inserted inserted uint64 plain
 field ArticleCountsResponse 1 articles articles ArticleCounts repeated
-field ThresholdEffect 1 threshold_thousandths thresholdThousandths uint32 plain
-field ThresholdEffect 2 answered answered uint64 plain
-field ThresholdEffect 3 right right uint64 plain
-field ThresholdEffect 4 another another uint64 plain
 field AssistedCasesRequest 1 days days uint32 plain
 field AssistedCasesRequest 2 kind kind AssistedKind plain
 field AssistedCasesRequest 3 article article string plain

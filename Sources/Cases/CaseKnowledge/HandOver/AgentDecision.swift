@@ -1,135 +1,95 @@
-/// The next step of the built-in AI agent. It names articles and holds no text, so nothing that a
-/// customer or a model has written can become a reply.
+/// The next step of the built-in AI agent in a chat. It names articles and holds no text, so nothing
+/// that a visitor or a model has written can become a reply.
 package enum AgentDecision: Hashable, Sendable {
-    /// Sends the article with this ID.
-    case quote(String)
-    /// Lets a chat's visitor choose among the titles of these articles.
+    /// Offers the articles with these IDs.
     case offer([String])
-    /// Says nothing, because the visitor has only said thanks.
-    case wait
+    /// Asks a visitor who has only said hello for their question.
+    case askForQuestion
+    /// Asks a visitor who has said thanks to press a button. Words never close a case.
+    case askWhetherItHelped
     case handOver(Reason)
 
     package enum Reason: Hashable, Sendable {
         case requested(HandOverRequest)
-        /// No article resembles the question.
+        /// No article is worth offering.
         case noMatch
-        /// No article has a clear lead, and there are no new titles to offer.
-        case unsure
-        /// The visitor has written, but named no topic.
+        /// The visitor has written again, but named no topic.
         case noQuestion
-        /// The best article may not be sent automatically.
-        case notApproved
         case triedTwice
-        /// The customer wrote again, outside a chat.
-        case replied
-        /// The case needs attention although the customer has not written: they have not got the
-        /// last message.
-        case undelivered
     }
 }
 
-/// A conversation, as far as the built-in AI agent's decision depends on it.
+/// A chat, as far as the built-in AI agent's decision depends on it.
 package struct AgentConversation: Sendable {
-    /// The number of questions that the AI agent tries in one chat.
+    /// The number of offers in one chat.
     package static let triesMax = 2
-    /// The number of titles in an offer.
-    package static let titlesMax = 3
+    /// The number of articles in an offer.
+    package static let articlesMax = 3
 
     /// A public article.
     package struct Article: Hashable, Sendable {
         package var id: String
         package var title: String
-        package var isSendable: Bool
 
-        package init(id: String, title: String, isSendable: Bool = true) {
-            (self.id, self.title, self.isSendable) = (id, title, isSendable)
-        }
+        package init(id: String, title: String) { (self.id, self.title) = (id, title) }
     }
 
     package enum Line: Hashable, Sendable {
-        /// A customer's message. It is small talk if it names no topic.
+        /// A visitor's line. It is small talk if it names no topic.
         case asked(String, isSmallTalk: Bool = false)
-        case quoted(Article)
-        case offered([Article])
+        /// A line of the AI agent's, with the articles that it offers, if any.
+        case replied([Article])
     }
 
-    private let isChat: Bool
-    /// The customer's messages since the AI agent's last one, without the choice of a title.
+    /// The visitor's lines since the AI agent's last one.
     private var unanswered: [(text: String, isSmallTalk: Bool)] = []
-    private var choice: Article?
+    private var hasReplied = false
     private var tries = 0
-    /// All messages of the customer's that name a topic, without the choices of titles.
+    /// All lines of the visitor's that name a topic.
     package private(set) var questions: [String] = []
-    package private(set) var quoted: [Article] = []
     package private(set) var offered: [Article] = []
 
-    /// Reads the public messages, which come oldest first.
-    package init(_ lines: [Line], isChat: Bool) {
-        self.isChat = isChat
+    /// Reads the public lines, which come oldest first.
+    package init(_ lines: [Line]) {
         for line in lines {
             switch line {
             case .asked(let text, let isSmallTalk):
-                if let chosen = offered.last(where: { $0.title == text }), !wasQuoted(chosen) {
-                    choice = chosen
-                } else {
-                    unanswered.append((text, isSmallTalk))
-                    if !isSmallTalk { questions.append(text) }
-                }
-                continue
-            case .quoted(let article): quoted.append(article)
-            case .offered(let articles): offered += articles.filter { !offered.contains($0) }
+                unanswered.append((text, isSmallTalk))
+                if !isSmallTalk { questions.append(text) }
+            case .replied(let articles):
+                if !articles.isEmpty { tries += 1 }
+                offered += articles.filter { !wasOffered($0.id) }
+                (unanswered, hasReplied) = ([], true)
             }
-            if !question.isEmpty { tries += 1 }
-            (unanswered, choice) = ([], nil)
         }
     }
 
-    /// The words to find articles for. Empty if the customer has asked nothing new.
+    /// The words to find articles for. Empty if the visitor has asked nothing new.
     package var question: String {
         unanswered.filter { !$0.isSmallTalk }.map(\.text).joined(separator: "\n")
     }
 
-    /// Decides the next step.
-    /// - Parameters:
-    ///   - matches: the public articles that resemble `question`, best first.
-    ///   - isConfident: true if the best one's lead reaches the threshold.
-    ///   - starters: sendable articles to offer to a visitor who has only said hello.
-    /// - Returns: a step that names only sendable articles, or one whose title was offered.
-    package func decide(matches: [Article], isConfident: Bool, starters: [Article]) -> AgentDecision
-    {
-        if let request = unanswered.lazy.compactMap({ HandOverRequest(in: $0.text) }).first {
+    /// Decides the next step. `matches` are the IDs of the articles that are worth offering for
+    /// `question`, best first.
+    package func decide(matches: [String]) -> AgentDecision {
+        let requests = unanswered.flatMap { HandOverRequest.all(in: $0.text) }
+        // Urgency comes first, because it also sets the priority.
+        if let request = requests.contains(.urgent) ? HandOverRequest.urgent : requests.first {
             return .handOver(.requested(request))
         }
-        guard !unanswered.isEmpty || choice != nil else { return .handOver(.undelivered) }
-        guard isChat || quoted.isEmpty && unanswered.count == 1 else { return .handOver(.replied) }
-        guard !question.isEmpty else { return withoutQuestion(starters) }
-        guard tries < Self.triesMax else { return .handOver(.triedTwice) }
-        // "That did not help" resembles many articles, but asks for none.
-        guard quoted.isEmpty || !ContentWords(Question(question)).all.isEmpty else {
-            return .handOver(.noQuestion)
+        guard !question.isEmpty else {
+            guard hasReplied else { return .askForQuestion }
+            let isThanked = tries > 0 && unanswered.allSatisfy { Self.isThanks($0.text) }
+            return isThanked ? .askWhetherItHelped : .handOver(.noQuestion)
         }
+        guard tries < Self.triesMax else { return .handOver(.triedTwice) }
         guard let best = matches.first else { return .handOver(.noMatch) }
         // A visitor who asks for the same article again has not been helped by it.
-        guard !wasQuoted(best) else { return .handOver(.triedTwice) }
-        guard best.isSendable else { return .handOver(isConfident ? .notApproved : .unsure) }
-        if isConfident { return .quote(best.id) }
-        let titles = matches.filter { $0.isSendable && !wasQuoted($0) }.prefix(Self.titlesMax)
-        guard isChat, !titles.allSatisfy(offered.contains) || tries == 0 else {
-            return .handOver(.unsure)
-        }
-        return .offer(titles.map(\.id))
+        guard !wasOffered(best) else { return .handOver(.triedTwice) }
+        return .offer(Array(matches.filter { !wasOffered($0) }.prefix(Self.articlesMax)))
     }
 
-    private func withoutQuestion(_ starters: [Article]) -> AgentDecision {
-        if let choice { return .quote(choice.id) }
-        if !quoted.isEmpty, unanswered.allSatisfy({ Self.isThanks($0.text) }) { return .wait }
-        guard isChat, quoted.isEmpty, offered.isEmpty, !starters.isEmpty else {
-            return .handOver(.noQuestion)
-        }
-        return .offer(starters.prefix(Self.titlesMax).map(\.id))
-    }
-
-    private func wasQuoted(_ article: Article) -> Bool { quoted.contains { $0.id == article.id } }
+    private func wasOffered(_ id: String) -> Bool { offered.contains { $0.id == id } }
 
     /// True if `text` says thanks and nothing else. "No thanks" and "ok" are not enough.
     package static func isThanks(_ text: String) -> Bool {

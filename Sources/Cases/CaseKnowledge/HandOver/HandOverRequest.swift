@@ -19,27 +19,31 @@ package enum HandOverRequest: Sendable, Hashable, CaseIterable {
     /// Returns the first reason that an English or Swedish message gives, or nil. The caller leaves
     /// out quoted emails.
     package init?(in message: String) {
+        guard let first = Self.all(in: message).first else { return nil }
+        self = first
+    }
+
+    /// Returns each reason that the message gives, in the order of the cases.
+    package static func all(in message: String) -> [HandOverRequest] {
         let bytes = message.utf8.prefix(Self.readBytesMax)
-        let all = Self.spelling.clauses(of: bytes)
+        let found = Self.spelling.clauses(of: bytes)
         // In one line of a chat, "Feel free to call me" is meant.
         let isLetter = bytes.split(separator: 0x0A, maxSplits: 2).count > 2
-        let clauses = all.filter {
+        let clauses = found.filter {
             Self.unmistakable.occur(in: $0)
                 || !Self.asides.occur(in: $0) && !(isLetter && Self.courtesies.occur(in: $0))
         }
-        let isShort = all.reduce(0) { $0 + $1.count } <= Self.shortWordsMax
+        let isShort = found.reduce(0) { $0 + $1.count } <= Self.shortWordsMax
         func asks(_ clause: [String]) -> Bool {
             Self.asking.occur(in: clause) || isShort && Self.askingTersely.occur(in: clause)
                 || Self.mentioning.occur(in: clause) && !Self.dealings.occur(in: clause)
         }
-        if clauses.contains(where: asks) {
-            self = .person
-        } else if clauses.contains(where: Self.threatening.occur) {
-            self = .legal
-        } else if clauses.contains(where: Self.hurrying.occur) {
-            self = .urgent
-        } else {
-            return nil
+        return allCases.filter { request in
+            switch request {
+            case .person: clauses.contains(where: asks)
+            case .legal: clauses.contains(where: Self.threatening.occur)
+            case .urgent: clauses.contains(where: Self.hurrying.occur)
+            }
         }
     }
 }

@@ -1,64 +1,74 @@
 import Primitives
 
-// The built-in AI agent owns a case from its creation, so the dispatcher never competes with it.
-// Whenever the case needs it, a timer runs. The timers are its list of work, and one that fires
-// gives the case to people.
+// No list of work shows the case of an AI agent, so a timer runs for as long as one owns it: first
+// for its message, then for the customer's. A timer that fires gives the case to people. For the
+// built-in AI agent, the timers are also its list of work.
 
 extension CaseLimits {
-    /// The longest time that the built-in AI agent gets for a message. Emails get all of it, which
-    /// outlasts a failover.
+    /// The longest time that the built-in AI agent may be given for a message.
     package static let assistantTimeMax = TimeSpan.seconds(60)
+    /// The silence after which an AI agent's case goes to people. An AI agent with an account of its
+    /// own has the same time for each message.
+    package static let assistantSilence = TimeSpan.seconds(120)
 }
 
 extension CaseRecord {
     /// True if the built-in AI agent must answer the case or escalate it.
     package var awaitsAssistant: Bool {
-        status == .open && assistant?.dueAt != nil && assistant?.awaitsChoice == false
+        owner == .assistant && assistant?.dueAt != nil && assistant?.awaitsCustomer == false
     }
 
-    /// The latest deadline that a case waiting for the built-in AI agent can have. The margin covers
-    /// a shard's clock that is ahead of the node's.
+    /// The latest deadline that an AI agent's case can have. The margin covers a shard's clock that
+    /// is ahead of the node's.
     package static func assistantHorizon(at now: Timestamp) -> Timestamp {
-        now + CaseLimits.assistantTimeMax + .seconds(10)
+        now + CaseLimits.assistantSilence + .seconds(10)
     }
 
-    /// Starts or stops the built-in AI agent's timer after a command's events.
+    /// The reason for which the timer takes the case from its AI agent.
+    var timerHandOver: HandOverReason {
+        if isUrgentChat { return .urgent }
+        // A caller has hung up, so neither side owes a message.
+        if calls != nil, !hasAIAnswer { return .other }
+        return assistant?.awaitsCustomer == false ? .late : .silence
+    }
+
+    private var isUrgentChat: Bool { priority == .urgent && isLiveChat }
+
+    /// Starts, moves or stops the timer of an AI agent's case after a command's events.
     mutating func setAssistantTurn(after events: [CaseEvent], by actor: Actor, at: Timestamp) {
-        guard var turn = assistant, status != .deleted else { return }
-        defer { assistant = turn }
-        guard owner == .assistant, status == .open else {
-            (turn.dueAt, turn.awaitsChoice) = (nil, false)
+        guard status != .deleted else { return }
+        guard ownerRole == .aiAgent, status == .open || status == .pending else {
+            if assistant?.dueAt != nil { assistant?.dueAt = nil }
             return
         }
-        var isNeeded = priority == .urgent || waitsSince != nil && !turn.awaitsChoice
-        for event in events {
-            switch event {
-            case .commentAdded(let message, _) where actor.id == .assistant:
-                // Titles are no answer, so a visitor who chooses none must not wait for days.
-                turn.awaitsChoice = message.offersTitles
-                turn.dueAt = turn.awaitsChoice ? at + CaseLimits.chatIdleTime : nil
-                return
-            case .noteAdded where actor.id == .assistant:
-                // The AI agent notes that the last message needs no reply.
-                (turn.dueAt, waitsSince) = (nil, nil)
-                return
-            case .commentAdded: isNeeded = isNeeded || actor.role != .system
-            case .repliesUnseen: isNeeded = true
-            default: break
+        // Only a person's reply ends the customer's wait, so the SLA runs meanwhile.
+        if answers == 0 { waitsSince = waitsSince ?? at }
+        // An AI agent that takes the case does not inherit the turn of an earlier one.
+        let goesOn = owner == .assistant || assistant?.dueAt != nil || calls != nil
+        var turn = (goesOn ? assistant : nil) ?? AssistantTurn(limit: CaseLimits.assistantSilence)
+        // A second message from the same side does not postpone the deadline.
+        for case .commentAdded in events {
+            if actor.id == owner, !turn.awaitsCustomer || turn.dueAt == nil {
+                (turn.awaitsCustomer, turn.hasSpoken) = (true, true)
+                turn.dueAt = at + CaseLimits.assistantSilence
+            } else if actor.id != owner, actor.role != .system, turn.awaitsCustomer {
+                (turn.awaitsCustomer, turn.dueAt) = (false, nil)
             }
         }
-        guard isNeeded, turn.dueAt == nil || turn.awaitsChoice else { return }
-        (turn.dueAt, turn.awaitsChoice) = (at + turn.limit, false)
+        if turn.dueAt == nil { (turn.awaitsCustomer, turn.dueAt) = (false, at + turn.limit) }
+        if isUrgentChat { turn.dueAt = min(turn.dueAt ?? at, at) }
+        // The caller is being served, and the call has a timer of its own.
+        if isInCall, owner != .assistant { (turn.dueAt, turn.hasSpoken) = (nil, true) }
+        assistant = turn
     }
-}
-
-extension CaseMessage {
-    /// True for an AI agent's message that lists articles to choose from.
-    package var offersTitles: Bool { articles?.offered.isEmpty == false }
 }
 
 extension NewCase {
-    /// The events with which the built-in AI agent takes the new case, if it does.
+    /// True if the built-in AI agent has found articles for the acknowledgement.
+    package var offersArticles: Bool { offer?.offered.isEmpty == false }
+
+    /// The events with which the built-in AI agent takes the new chat, if it does. The dispatcher
+    /// therefore never competes with it.
     var assistantEvents: [CaseEvent] {
         guard assistantLimit != nil else { return [] }
         return [

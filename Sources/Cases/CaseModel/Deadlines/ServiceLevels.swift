@@ -79,8 +79,8 @@ extension CaseRecord {
         guard status != .deleted else { return }
         let service = isSample && service?.levels.isEmpty != false ? .ofSamples : service
         if !status.isLive { waitsSince = nil }
-        // The built-in AI agent's answer leaves a case open, but it is the customer's turn.
-        let isCustomersTurn = status == .pending || owner == .assistant && waitsSince == nil
+        // An AI agent's question stops no clock.
+        let isCustomersTurn = status == .pending && ownerRole != .aiAgent
         let isWorkedOn = status.isLive && status != .parked && !isCustomersTurn
         if isWorkedOn {
             workedOnSince = workedOnSince ?? at

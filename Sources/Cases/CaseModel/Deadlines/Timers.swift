@@ -30,7 +30,7 @@ package struct CaseTimer: Hashable, Sendable {
         case emailReplies = 12
         /// Ends the phone calls whose hangup was never reported.
         case call = 13
-        /// Escalates a case that the built-in AI agent has not answered.
+        /// Gives an AI agent's case to people.
         case assistant = 14
         /// Sends a scheduled reply.
         case sendReply = 15

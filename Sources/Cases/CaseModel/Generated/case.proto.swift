@@ -48,7 +48,8 @@ package enum SLATarget: UInt8, ProtoEnumeration {
 ///   case keeps its last owner for the statistics.
 /// - `dueAt` is set only while one of the following three timers runs.
 /// - A case that is resolved or waits for the customer has a timer once all its mail is delivered.
-///   The timer closes the case or ends the wait. An AI agent's answered case waits, even if open.
+///   The timer closes the case or ends the wait.
+/// - An open or pending case of an AI agent has a timer that gives it to people, except in a call.
 /// - A parked case has a timer that resumes the case or ends the wait.
 /// - A case that is ringing at its owner has a timer that declines the offer.
 /// - `version` counts accepted commands.
@@ -787,8 +788,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.lastMessage }
         _modify { Box.makeUnique(&box); yield &box.value.lastMessage }
     }
-    /// The state of a wait that has no fixed end. Set only while the case is pending, parked without
-    /// an end time, or open after an AI agent's answer.
+    /// The state of a wait that has no fixed end. Set only while the case is pending, or parked
+    /// without an end time.
     package var noReply: NoReplyWait? {
         get { box.value.noReply }
         _modify { Box.makeUnique(&box); yield &box.value.noReply }
@@ -1012,12 +1013,13 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.calls }
         _modify { Box.makeUnique(&box); yield &box.value.calls }
     }
-    /// Set if the case began with the built-in AI agent.
+    /// Set while an AI agent owns the case, and kept afterwards.
     package var assistant: AssistantTurn? {
         get { box.value.assistant }
         _modify { Box.makeUnique(&box); yield &box.value.assistant }
     }
-    /// True if an AI agent has answered. That is no first response.
+    /// True if an AI agent has offered articles or an answer, so the customer can say that it helped.
+    /// That is no first response.
     package var hasAIAnswer: Bool {
         get { box.value.hasAIAnswer }
         _modify { Box.makeUnique(&box); yield &box.value.hasAIAnswer }
@@ -1278,6 +1280,8 @@ package struct Assistance: Hashable, Sendable, ProtoMessage {
         case handedOver = 3
         /// The customer closed the case without accepting an answer.
         case ended = 4
+        /// Its articles went into the acknowledgement, and people have had the case from the start.
+        case acknowledged = 5
 
         package var label: String {
             switch self {
@@ -1285,39 +1289,40 @@ package struct Assistance: Hashable, Sendable, ProtoMessage {
             case .resolved: "resolved"
             case .handedOver: "handed-over"
             case .ended: "ended"
+            case .acknowledged: "acknowledged"
             }
         }
     }
 
-    /// Nil if no AI agent has had the case.
+    /// Nil if no AI agent has had the case, or offered articles in it.
     package var outcome: Assistance.Outcome?
     /// Set if the outcome is `handedOver`.
     package var handOver: HandOverReason?
-    /// The IDs of the articles that an AI agent quoted, the latest last.
-    package var quoted: [String]
+    /// The IDs of the articles that an AI agent offered or quoted, the latest last.
+    package var offered: [String]
     /// The IDs of the articles that people put into their replies.
     package var inserted: [String]
-    /// A person's first reply with an article, or else the first one for which articles were searched.
-    package var choice: ArticleChoice?
+    /// True if articles were searched, and the AI agent found none or a person replied without one.
+    package var lacksArticle: Bool
 
     package init(
         outcome: Assistance.Outcome? = nil,
         handOver: HandOverReason? = nil,
-        quoted: [String] = [],
+        offered: [String] = [],
         inserted: [String] = [],
-        choice: ArticleChoice? = nil
+        lacksArticle: Bool = false
     ) {
         self.outcome = outcome
         self.handOver = handOver
-        self.quoted = quoted
+        self.offered = offered
         self.inserted = inserted
-        self.choice = choice
+        self.lacksArticle = lacksArticle
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(5, self.choice)
+        writer.plain(5, self.lacksArticle)
         writer.repeated(4, self.inserted)
-        writer.repeated(3, self.quoted)
+        writer.repeated(3, self.offered)
         writer.optional(2, self.handOver)
         writer.optional(1, self.outcome)
     }
@@ -1325,68 +1330,18 @@ package struct Assistance: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.outcome = try reader.optional(1)
         self.handOver = try reader.optional(2)
-        self.quoted = try reader.repeated(3)
+        self.offered = try reader.repeated(3)
         self.inserted = try reader.repeated(4)
-        self.choice = try reader.optional(5)
+        self.lacksArticle = try reader.plain(5)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.outcome == right.outcome else { return false }
         guard left.handOver == right.handOver else { return false }
-        guard left.quoted.hasSameBytes(as: right.quoted) else { return false }
+        guard left.offered.hasSameBytes(as: right.offered) else { return false }
         guard left.inserted.hasSameBytes(as: right.inserted) else { return false }
-        guard left.choice == right.choice else { return false }
+        guard left.lacksArticle == right.lacksArticle else { return false }
         return true
-    }
-}
-
-/// A person's choice among the articles that were suggested for a reply.
-package struct ArticleChoice: Hashable, Sendable, ProtoMessage {
-    /// The article in the reply.
-    package enum Pick: UInt8, ProtoEnumeration {
-        package typealias RawValue = UInt8
-
-        /// The best suggestion.
-        case best = 1
-        /// Another article.
-        case another = 2
-        /// No article.
-        case nothing = 3
-
-        package var label: String {
-            switch self {
-            case .best: "best"
-            case .another: "another"
-            case .nothing: "nothing"
-            }
-        }
-    }
-
-    package var pick: ArticleChoice.Pick
-    package var scoring: Scoring
-    /// The best suggestion's lead. Nil if nothing was suggested.
-    package var leadThousandths: UInt32?
-
-    package init(
-        pick: ArticleChoice.Pick,
-        scoring: Scoring,
-        leadThousandths: UInt32? = nil
-    ) {
-        self.pick = pick
-        self.scoring = scoring
-        self.leadThousandths = leadThousandths
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(3, self.leadThousandths)
-        writer.plain(2, self.scoring)
-        writer.plain(1, self.pick)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.pick = try reader.plain(1)
-        self.scoring = try reader.plain(2)
-        self.leadThousandths = try reader.optional(3)
     }
 }
 
@@ -1639,28 +1594,33 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The deadline of the built-in AI agent. It is a timer of the case, so that people get the case even
-/// if the AI agent does not run at all.
+/// The deadline of the AI agent that owns a case. It is a timer of the case, so that people get the
+/// case even if the AI agent does not run at all.
 package struct AssistantTurn: Hashable, Sendable, ProtoMessage {
     /// The time that the AI agent has for each message.
     package var limit: TimeSpan
-    /// The time at which the case is escalated. Nil after an answer, and once people have the case.
+    /// The time at which the case goes to people. Nil once they have it, and during a phone call.
     package var dueAt: Timestamp?
-    /// True while the visitor has not reacted to the titles that the AI agent offered.
-    package var awaitsChoice: Bool
+    /// True while the AI agent has had the last word.
+    package var awaitsCustomer: Bool
+    /// True once the AI agent has written to the customer, or spoken with them.
+    package var hasSpoken: Bool
 
     package init(
         limit: TimeSpan,
         dueAt: Timestamp? = nil,
-        awaitsChoice: Bool = false
+        awaitsCustomer: Bool = false,
+        hasSpoken: Bool = false
     ) {
         self.limit = limit
         self.dueAt = dueAt
-        self.awaitsChoice = awaitsChoice
+        self.awaitsCustomer = awaitsCustomer
+        self.hasSpoken = hasSpoken
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.awaitsChoice)
+        writer.plain(4, self.hasSpoken)
+        writer.plain(3, self.awaitsCustomer)
         writer.optional(2, self.dueAt)
         writer.plain(1, self.limit)
     }
@@ -1668,7 +1628,8 @@ package struct AssistantTurn: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.limit = try reader.plain(1)
         self.dueAt = try reader.optional(2)
-        self.awaitsChoice = try reader.plain(3)
+        self.awaitsCustomer = try reader.plain(3)
+        self.hasSpoken = try reader.plain(4)
     }
 }
 

@@ -1515,6 +1515,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var triggerRun: TriggerRun?
         internal var assistantLimit: TimeSpan?
         internal var formerOwner: AgentFacts?
+        internal var offer: ArticleUse?
 
         internal init(
             title: String = "",
@@ -1539,7 +1540,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             call: CallReport? = nil,
             triggerRun: TriggerRun? = nil,
             assistantLimit: TimeSpan? = nil,
-            formerOwner: AgentFacts? = nil
+            formerOwner: AgentFacts? = nil,
+            offer: ArticleUse? = nil
         ) {
             self.title = title
             self.requester = requester
@@ -1564,9 +1566,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.triggerRun = triggerRun
             self.assistantLimit = assistantLimit
             self.formerOwner = formerOwner
+            self.offer = offer
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(370, self.offer)
             writer.optional(310, self.formerOwner)
             writer.optional(170, self.assistantLimit)
             writer.optional(110, self.triggerRun)
@@ -1616,6 +1620,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.triggerRun = try reader.optional(110)
             self.assistantLimit = try reader.optional(170)
             self.formerOwner = try reader.optional(310)
+            self.offer = try reader.optional(370)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1642,6 +1647,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.triggerRun == right.triggerRun else { return false }
             guard left.assistantLimit == right.assistantLimit else { return false }
             guard left.formerOwner == right.formerOwner else { return false }
+            guard left.offer == right.offer else { return false }
             return true
         }
     }
@@ -1752,7 +1758,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.triggerRun }
         _modify { Box.makeUnique(&box); yield &box.value.triggerRun }
     }
-    /// If set, the built-in AI agent takes the case at once. See `AssistantTurn.limit`.
+    /// If set, the built-in AI agent takes the chat at once. See `AssistantTurn.limit`.
     package var assistantLimit: TimeSpan? {
         get { box.value.assistantLimit }
         _modify { Box.makeUnique(&box); yield &box.value.assistantLimit }
@@ -1761,6 +1767,12 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var formerOwner: AgentFacts? {
         get { box.value.formerOwner }
         _modify { Box.makeUnique(&box); yield &box.value.formerOwner }
+    }
+    /// Set if the built-in AI agent has searched articles for the first message. Those in `offered` go
+    /// into the acknowledgement.
+    package var offer: ArticleUse? {
+        get { box.value.offer }
+        _modify { Box.makeUnique(&box); yield &box.value.offer }
     }
 
     package init(
@@ -1786,9 +1798,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         call: CallReport? = nil,
         triggerRun: TriggerRun? = nil,
         assistantLimit: TimeSpan? = nil,
-        formerOwner: AgentFacts? = nil
+        formerOwner: AgentFacts? = nil,
+        offer: ArticleUse? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerOwner: formerOwner))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerOwner: formerOwner, offer: offer))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2208,7 +2221,8 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
-    /// Set by the shard on a staff reply, from `CaseCommand.articles`.
+    /// Set by the shard on a staff reply or an acknowledgement, from `CaseCommand.articles` or
+    /// `NewCase.offer`.
     package var articles: ArticleUse? {
         get { box.value.articles }
         _modify { Box.makeUnique(&box); yield &box.value.articles }

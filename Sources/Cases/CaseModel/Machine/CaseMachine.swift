@@ -120,7 +120,8 @@ package enum CaseMachine {
             ContactURI.mail(new.requester.address) != nil
         {
             let sent = mail.interaction(to: new.requester.address, of: id, entry: 2, at: at)
-            let text = CaseMessage(text: new.acknowledgement, interaction: sent)
+            var text = CaseMessage(text: new.acknowledgement, interaction: sent)
+            if new.offersArticles { text.articles = new.offer }
             events.append(.commentAdded(text, byThirdParty: false))
         }
         if let run = new.triggerRun { events.append(.triggered(run)) }
@@ -268,6 +269,10 @@ package enum CaseMachine {
                 isForStatus($0) && !$0.by.isDisjoint(with: relationship) && context.holds($0.when)
             })
         else {
+            // A customer's rows differ only in the state of the case.
+            guard actor.role != .requester else {
+                throw .wrongStatus(action: action, status: record.status)
+            }
             let isForSenders = rows.contains { isForStatus($0) && $0.by.contains(.aiSender) }
             guard actor.role == .aiAgent, isForSenders, !actor.sendsIn.contains(record.queue) else {
                 throw .notOwner(action: action)

@@ -72,7 +72,7 @@ extension CommandContext {
     private var reasonOfMove: String {
         switch command.action {
         case .park, .waitForExternal, .escalate, .erase, .rejectSolution: ""
-        case .noAnswer: record.awaitsAssistant ? "" : "No answer came."
+        case .noAnswer: record.ownerRole == .aiAgent ? "" : "No answer came."
         default: command.action.reason
         }
     }
@@ -110,7 +110,7 @@ extension CommandContext {
         case .close(let notes):
             return notes.isBlank ? [] : [note(notes)]
         case .escalate(_, _, let summary):
-            return summary.isBlank ? [] : [note(summary)]
+            return (summary.isBlank ? [] : [note(summary)]) + urgency
         case .update(let update):
             return try changes(update)
         case .addTag(let tag):
@@ -179,6 +179,14 @@ extension CommandContext {
             .markSpam, .restore, .withdraw, .noAnswer:
             return []
         }
+    }
+
+    /// Makes a case urgent if an AI agent escalates it as urgent.
+    private var urgency: [CaseEvent] {
+        guard actor.role == .aiAgent, command.handOver == .urgent, record.priority != .urgent
+        else { return [] }
+        let (old, new) = (record.priority.label, Priority.urgent.label)
+        return [.fieldChanged(name: FieldName.priority, from: old, to: new)]
     }
 
     /// Gives a chat that began with a mere greeting its title.
@@ -349,10 +357,8 @@ extension CommandContext {
         switch (status, command.action) {
         case (.escalated, .escalate(let reason, let target, _)):
             events.append(.escalated(Escalation(by: actor.id, reason: reason, target: target)))
-        case (.escalated, .noAnswer) where record.awaitsAssistant:
-            events.append(handOver(.late, "The AI agent did not answer in time."))
         case (.escalated, .noAnswer):
-            events.append(handOver(.silence, "The customer has not replied to the AI agent."))
+            events.append(handOver(record.timerHandOver, "The AI agent's time is up."))
         case (.escalated, .rejectSolution):
             events.append(handOver(.rejected, "The AI agent's answer did not help."))
         case (.assigned, _) where record.assignedFrom == nil || record.chat != nil:

@@ -33,6 +33,9 @@ struct CommandContext {
         case .answeredItsCall: hasAnsweredItsCall
         case .sourceAwaitsReply: sourceAwaitsReply
         case .aiAgentOwns: record.ownerRole == .aiAgent
+        case .aiAgentSaidNothing:
+            record.ownerRole == .aiAgent && record.assistant?.hasSpoken == false
+        case .aiAgentAnswered: record.hasAIAnswer
         }
     }
 

@@ -134,6 +134,7 @@ enum ContentCheck {
             throw .invalid(field: "links", reason: "nothing follows a case that is new")
         }
         try size(new.acknowledgement, "acknowledgement", CaseLimits.textBytesMax)
+        if let offer = new.offer { try articles(offer) }
         try size(new.spam?.source ?? "", "spam", CaseLimits.titleBytesMax)
         var checked = new
         // Drop the text of the automatic acknowledgement here, because it is stored as a separate

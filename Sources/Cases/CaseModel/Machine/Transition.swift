@@ -67,6 +67,10 @@ package struct Transition: Hashable, Sendable {
         case answerIsMissing
         /// The case's owner is an AI agent.
         case aiAgentOwns
+        /// An AI agent owns the case, and has neither written nor spoken to the customer.
+        case aiAgentSaidNothing
+        /// An AI agent has offered the customer articles or an answer.
+        case aiAgentAnswered
         /// An agent answers a phone call or its transfer, or makes the call that begins the case. A
         /// first answer takes no accepted case from a teammate, and an AI agent's only a new one.
         case agentAnswered

@@ -56,7 +56,8 @@ extension CaseMachine {
         Row([.pending], .resume, by: .aiOwner, to: .work),
         Row([.parked], .resume, by: .system, to: .work, guards: [.due]),
         Row([.pending], .remind, by: .system, to: .same, guards: [.due]),
-        // A person has the final say, so they read an AI agent's case if the customer stays silent.
+        // An AI agent keeps no case: people get it when either side stays silent.
+        Row([.open, .pending], .noAnswer, by: .system, to: .status(.new), when: .aiAgentSaidNothing, guards: [.due]),
         Row([.open, .pending], .noAnswer, by: .system, to: .status(.escalated), when: .aiAgentOwns, guards: [.due]),
         Row([.parked, .pending], .noAnswer, by: .system, to: .work, guards: [.due]),
         Row(live, .serviceLevel, by: .system, to: .same, guards: [.due]),
@@ -68,6 +69,7 @@ extension CaseMachine {
         Row([.resolved], .acceptSolution, by: [.requester, .link], to: .status(.closed)),
         // An AI agent can never declare a case solved, but the customer can.
         Row([.open, .pending], .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentOwns),
+        Row(live, .acceptSolution, by: [.requester, .link], to: .status(.closed), when: .aiAgentAnswered),
         Row([.open, .pending], .rejectSolution, by: [.requester, .link], to: .status(.escalated), when: .aiAgentOwns),
         Row([.resolved], .rejectSolution, by: [.requester, .link], to: .work, effects: .reopens),
         Row([.resolved], .reopen, by: staff, to: .work, guards: [.notForSupervisors], effects: .reopens),

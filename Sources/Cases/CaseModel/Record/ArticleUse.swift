@@ -3,10 +3,8 @@ import Primitives
 extension CaseLimits {
     /// The maximum number of articles that one reply records as suggested, and as offered.
     package static let suggestionsMax = RequestLimits.suggestionsMax
-    /// The maximum number of articles that a case counts as quoted, and as inserted.
+    /// The maximum number of articles that a case counts as offered, and as inserted.
     package static let articlesMax = 8
-    /// The greatest lead, in thousandths: the best article has a score of 1, and no other has any.
-    package static let leadMax: UInt32 = 1_000
 }
 
 extension ArticleUse {
@@ -25,7 +23,6 @@ extension ContentCheck {
     static func articles(_ use: ArticleUse) throws(CaseRefusal) {
         try count(use.offered.count, "articles.offered", CaseLimits.suggestionsMax)
         try count(use.suggested.count, "articles.suggested", CaseLimits.suggestionsMax)
-        try count(Int(use.leadThousandths), "articles.lead_thousandths", Int(CaseLimits.leadMax))
         for id in use.suggested { try name(id, "articles.suggested") }
         for article in use.offered + (use.article.map { [$0] } ?? []) {
             try name(article.id, "articles.id")

@@ -7,12 +7,16 @@ extension CaseRecord {
     /// Updates `assistance` after a command's events have been applied.
     mutating func trackAssistance(_ events: [CaseEvent], by actor: Actor, action: ActionName) {
         var escalation: Escalation?
+        var wasLive = false
         for event in events {
             switch event {
+            case .created(let new) where new.offer?.offered.isEmpty == true:
+                changeAssistance { $0.lacksArticle = true }
             case .commentAdded(let message, _):
                 guard let use = message.articles else { continue }
                 changeAssistance { $0.record(use, by: actor.role) }
             case .escalated(let made): escalation = made
+            case .statusChanged(let from, _, _, _): wasLive = from.isLive
             default: break
             }
         }
@@ -21,11 +25,14 @@ extension CaseRecord {
             guard assistance?.outcome != .working else { return }
             return changeAssistance { ($0.outcome, $0.handOver) = (.working, nil) }
         }
+        if action == .acceptSolution, wasLive, answers == 0 {
+            return changeAssistance { ($0.outcome, $0.handOver) = (.resolved, nil) }
+        }
         // An AI agent may escalate a new case without ever owning it.
         let isDeclined = escalation != nil && actor.role == .aiAgent || escalation?.cause != nil
         guard assistance?.outcome == .working || isDeclined else { return }
         guard status.isLive || actor.role != .requester else {
-            return changeAssistance { $0.outcome = action == .acceptSolution ? .resolved : .ended }
+            return changeAssistance { $0.outcome = .ended }
         }
         let reason = escalation?.cause ?? HandOverReason(action, by: actor.role)
         changeAssistance { ($0.outcome, $0.handOver) = (.handedOver, reason) }
@@ -42,10 +49,9 @@ extension HandOverReason {
     /// The reason for a hand-over that gave none.
     fileprivate init(_ action: ActionName, by role: Role) {
         switch action {
-        case .noAnswer: self = .silence
+        case .noAnswer: self = .late
         case .rejectSolution: self = .rejected
         case .release, .decline: self = .unavailable
-        case .deliveryFailed: self = .undelivered
         default: self = role.isPerson ? .takenOver : .other
         }
     }
@@ -53,23 +59,19 @@ extension HandOverReason {
 
 extension Assistance {
     fileprivate mutating func record(_ use: ArticleUse, by role: Role) {
-        func add(to ids: inout [String]) {
-            guard let id = use.article?.id else { return }
-            ids.removeAll { $0.hasSameBytes(as: id) }
-            ids = (ids + [id]).suffix(CaseLimits.articlesMax)
+        func add(_ articles: [ArticleReference], to ids: inout [String]) {
+            for article in articles {
+                ids.removeAll { $0.hasSameBytes(as: article.id) }
+                ids = (ids + [article.id]).suffix(CaseLimits.articlesMax)
+            }
         }
-        guard role.isPerson else { return add(to: &quoted) }
-        // A greeting may come before the reply that has the article, so that one replaces it.
-        let isFirst = inserted.isEmpty && (choice == nil || use.article != nil)
-        add(to: &inserted)
-        guard isFirst else { return }
-        let isBest = use.suggested.first.hasSameBytes(as: use.article?.id)
-        choice = use.scoring.map {
-            ArticleChoice(
-                pick: use.article == nil ? .nothing : isBest ? .best : .another,
-                scoring: $0,
-                leadThousandths: use.suggested.isEmpty ? nil : use.leadThousandths
-            )
+        let quoted = use.article.map { [$0] } ?? []
+        if role.isPerson {
+            add(quoted, to: &inserted)
+            lacksArticle = lacksArticle || quoted.isEmpty && use.scoring != nil
+        } else {
+            add(use.offered + quoted, to: &offered)
+            if role == .intake { outcome = .acknowledged }
         }
     }
 }

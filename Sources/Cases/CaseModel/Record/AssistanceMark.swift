@@ -4,7 +4,7 @@ import Primitives
 /// names never change.
 package struct AssistanceMark: Hashable, Sendable {
     package enum Kind: UInt8, Sendable {
-        /// An AI agent has had the case.
+        /// An AI agent has had the case, or offered articles in it.
         case handled = 1
         /// These three have no name for the case as a whole, or else the ID of an article.
         case answered, resolved, handedOver
@@ -16,12 +16,9 @@ package struct AssistanceMark: Hashable, Sendable {
         case inserted
         /// No article has answered the customer's question.
         case unanswered
-        /// A person sent the best suggestion, another article or none. See `choice` for the name.
-        case choseBest, choseAnother, choseNothing
+        /// The acknowledgement offered articles, and the customer has not said that they helped.
+        case acknowledged
     }
-
-    /// The distance between the thresholds that the reports compare, in thousandths.
-    package static let leadStep: UInt32 = 10
 
     package var kind: Kind
     package var name: String
@@ -30,35 +27,9 @@ package struct AssistanceMark: Hashable, Sendable {
 
     package init(_ reason: HandOverReason) { self.init(.reason, "\(reason.rawValue)") }
 
-    /// Names the mark by the scoring's number and the lead, rounded down to `leadStep`: `1:230`.
-    /// It is only `1:` if nothing was suggested.
-    fileprivate init(_ choice: ArticleChoice) {
-        let kind: Kind =
-            switch choice.pick {
-            case .best: .choseBest
-            case .another: .choseAnother
-            case .nothing: .choseNothing
-            }
-        let lead = choice.leadThousandths.map { "\($0 / Self.leadStep * Self.leadStep)" } ?? ""
-        self.init(kind, "\(choice.scoring.rawValue):\(lead)")
-    }
-
     /// The reason that the mark counts, if it counts one.
     package var reason: HandOverReason? {
         kind == .reason ? UInt8(name).flatMap(HandOverReason.init(rawValue:)) : nil
-    }
-
-    /// The person's choice that the mark counts, if it counts one.
-    package var choice: ArticleChoice? {
-        let picks: [Kind: ArticleChoice.Pick] = [
-            .choseBest: .best, .choseAnother: .another, .choseNothing: .nothing,
-        ]
-        let parts = name.split(separator: ":")
-        guard let pick = picks[kind], let number = parts.first.flatMap({ UInt8($0) }),
-            let scoring = Scoring(rawValue: number)
-        else { return nil }
-        let lead = parts.dropFirst().first.flatMap { UInt32($0) }
-        return ArticleChoice(pick: pick, scoring: scoring, leadThousandths: lead)
     }
 
     /// True if the cases with this mark can be listed. The other marks are only counted.
@@ -84,15 +55,15 @@ extension CaseRecord {
             marks += [AssistanceMark(kind)] + articles.map { AssistanceMark(kind, $0) }
         }
         if assistance.outcome != nil { add(.handled) }
-        if !assistance.quoted.isEmpty { add(.answered, assistance.quoted) }
+        if !assistance.offered.isEmpty { add(.answered, assistance.offered) }
         switch assistance.outcome {
-        case .resolved: add(.resolved, assistance.quoted.suffix(1))
-        case .handedOver: add(.handedOver, assistance.quoted)
+        case .resolved: add(.resolved, assistance.offered)
+        case .handedOver: add(.handedOver, assistance.offered)
         case .ended: add(.ended)
+        case .acknowledged: add(.acknowledged)
         case .working, nil: break
         }
         if let reason = assistance.handOver { marks.append(AssistanceMark(reason)) }
-        if let choice = assistance.choice { marks.append(AssistanceMark(choice)) }
         if assistance.isUnanswered { add(.unanswered) }
         return marks
     }
@@ -101,12 +72,10 @@ extension CaseRecord {
 extension Assistance {
     /// True if the AI agent or a person found no article that helped, and no person has sent one.
     fileprivate var isUnanswered: Bool {
-        guard inserted.isEmpty else { return false }
+        guard inserted.isEmpty, outcome != .resolved else { return false }
         switch handOver {
-        case .noMatch, .unsure, .triedTwice, .rejected: return true
-        // A visitor who finds nothing among the offered titles leaves, or asks for a person.
-        case .askedForPerson, .silence: return quoted.isEmpty || choice != nil
-        default: return choice != nil
+        case .noMatch, .triedTwice, .rejected: return true
+        default: return lacksArticle
         }
     }
 }

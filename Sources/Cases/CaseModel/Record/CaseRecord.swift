@@ -84,7 +84,7 @@ extension CaseRecord {
     var statusOutsideTrash: CaseStatus { deletion?.from ?? status }
 
     /// True if the customer has received a reply, in writing or by phone.
-    package var isAnswered: Bool { firstResponseAt != nil || hasSpoken || hasAIAnswer }
+    package var isAnswered: Bool { firstResponseAt != nil || hasSpoken }
 
     /// True if a person owns the case and has begun to work on it. Any other live case goes to the
     /// person who works on it next.

@@ -31,9 +31,8 @@ extension CaseRecord {
             next.applyToVisibilityAndWaits(event, by: actor, at: at)
         }
         next.setAssistantTurn(after: events, by: actor, at: at)
-        next.awaitReplyToAIAgent(at: at)
-        // The customer was not silent if the AI agent was late.
-        if action == .noAnswer, awaitsAssistant { next.isUnanswered = false }
+        // The customer of an AI agent's case is not the one who owes a reply.
+        if action == .noAnswer, ownerRole == .aiAgent { next.isUnanswered = false }
         next.trackAssistance(events, by: actor, action: action)
         next.trackMentions(events, by: actor, action: action, at: at)
         if actor.id == next.owner { next.backSince = nil }
@@ -91,7 +90,10 @@ extension CaseRecord {
         case .ownerChanged(_, let to, let role):
             // Record the previous owner's role, so that a case returned by an AI agent goes to a
             // person.
-            if action == .release || action == .rejectSolution { returnedFrom = ownerRole }
+            let isFromAI = action == .noAnswer && ownerRole == .aiAgent
+            if action == .release || action == .rejectSolution || isFromAI {
+                returnedFrom = ownerRole
+            }
             owner = to
             ownerRole = role
             ownedSince = to == nil ? nil : at
@@ -242,17 +244,6 @@ extension CaseRecord {
         }
     }
 
-    /// Starts the wait for the customer when an AI agent has answered an open case, and ends it
-    /// when the customer writes.
-    private mutating func awaitReplyToAIAgent(at: Timestamp) {
-        guard status == .open else { return }
-        if ownerRole == .aiAgent, waitsSince == nil {
-            noReply = noReply ?? NoReplyWait(since: at)
-        } else {
-            (noReply, dueAt) = (nil, nil)
-        }
-    }
-
     /// Applies a public message from staff, or one that a timer sends on their behalf.
     private mutating func take(
         _ message: CaseMessage,
@@ -260,9 +251,12 @@ extension CaseRecord {
         _ action: ActionName,
         at: Timestamp
     ) {
-        if role == .aiAgent {
+        if role == .intake {
+            hasAIAnswer = hasAIAnswer || message.articles != nil
+        } else if role == .aiAgent {
             draftEntry = 0
-            if !message.offersTitles { (hasAIAnswer, waitsSince) = (true, nil) }
+            // The built-in AI agent's other lines only ask.
+            hasAIAnswer = hasAIAnswer || owner != .assistant || message.articles != nil
         } else if role.isStaff {
             draftEntry = 0
             if firstResponseAt == nil { firstResponseAt = at }

@@ -28,7 +28,7 @@ extension NewCase {
         if asOwner || sendsMessage || call?.event == .answer {
             new.spam = nil
         } else {
-            (new.acknowledgement, new.assistantLimit) = ("", nil)
+            (new.acknowledgement, new.assistantLimit, new.offer) = ("", nil, nil)
         }
         if new.spam?.reason == .suspended {
             new.tags = Array(tags.prefix(CaseLimits.tagsMax - 1)) + [CaseLimits.suspendedTag]

@@ -12,9 +12,9 @@ extension CaseRecord {
         }
     }
 
-    /// An AI agent's case stays open after its reply, but people have nothing to follow up.
+    /// An AI agent's case stays open after its reply, while its timer waits for the customer.
     private var isCustomersTurnWithAIAgent: Bool {
-        ownerRole == .aiAgent && (waitsSince == nil || assistant?.awaitsChoice == true)
+        ownerRole == .aiAgent && assistant?.awaitsCustomer == true
     }
 }
 

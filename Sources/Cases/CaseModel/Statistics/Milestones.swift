@@ -111,8 +111,8 @@ extension CaseRecord {
         guard before.status.isLive, status == .resolved || status == .closed,
             milestones[.resolved] == nil, milestones[.setAside] == nil
         else { return false }
-        if action == .acceptSolution {
-            reach(.resolvedByAIAgent, by: owner)
+        if action == .acceptSolution, answers == 0 {
+            reach(.resolvedByAIAgent, by: ownerRole == .aiAgent ? owner : .assistant)
             return false
         }
         guard status == .resolved || answers > 0 || hasSpoken else { return false }

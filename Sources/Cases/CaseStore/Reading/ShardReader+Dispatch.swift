@@ -50,9 +50,13 @@ extension ShardReader {
         )
     }
 
-    /// Returns up to `limit` cases that wait for the built-in AI agent, the most pressing first.
-    package func awaitingAssistant(at now: Timestamp, limit: Int) throws(StoreError) -> [CaseRecord]
-    {
+    /// Returns up to `limit` chats that wait for the built-in AI agent, the most pressing first. A
+    /// chat whose visitor `hasLeft` waits for it too.
+    package func awaitingAssistant(
+        at now: Timestamp,
+        limit: Int,
+        hasLeft: (CaseID) -> Bool
+    ) throws(StoreError) -> [CaseRecord] {
         let select = try sql.statement(
             """
             SELECT record FROM timers CROSS JOIN cases ON cases.id = timers.case_id
@@ -64,7 +68,9 @@ extension ShardReader {
         var found: [CaseRecord] = []
         while found.count < limit, try select.step() {
             let record: CaseRecord = try select.value(0)
-            if record.awaitsAssistant { found.append(record) }
+            if record.awaitsAssistant || record.owner == .assistant && hasLeft(record.id) {
+                found.append(record)
+            }
         }
         return found
     }

@@ -1081,8 +1081,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var by: PrincipalID
         internal var answered: ForwardedMessage?
         internal var replies: [ForwardedMessage]
-        internal var articleID: String
-        internal var articleTitle: String
+        internal var offered: [String]
 
         internal init(
             record: CaseRecord,
@@ -1102,8 +1101,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             by: PrincipalID = PrincipalID(""),
             answered: ForwardedMessage? = nil,
             replies: [ForwardedMessage] = [],
-            articleID: String = "",
-            articleTitle: String = ""
+            offered: [String] = []
         ) {
             self.record = record
             self.text = text
@@ -1122,13 +1120,11 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.by = by
             self.answered = answered
             self.replies = replies
-            self.articleID = articleID
-            self.articleTitle = articleTitle
+            self.offered = offered
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(97, self.articleTitle)
-            writer.plain(96, self.articleID)
+            writer.repeated(370, self.offered)
             writer.repeated(95, self.replies)
             writer.optional(56, self.answered)
             writer.plain(55, self.by)
@@ -1166,8 +1162,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.by = try reader.plain(55)
             self.answered = try reader.optional(56)
             self.replies = try reader.repeated(95)
-            self.articleID = try reader.plain(96)
-            self.articleTitle = try reader.plain(97)
+            self.offered = try reader.repeated(370)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1188,8 +1183,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             guard left.by == right.by else { return false }
             guard left.answered == right.answered else { return false }
             guard left.replies == right.replies else { return false }
-            guard left.articleID.hasSameBytes(as: right.articleID) else { return false }
-            guard left.articleTitle.hasSameBytes(as: right.articleTitle) else { return false }
+            guard left.offered.hasSameBytes(as: right.offered) else { return false }
             return true
         }
     }
@@ -1281,15 +1275,10 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }
     }
-    /// The ID of the article whose Markdown is `text`, if the built-in AI agent quotes one.
-    package var articleID: String {
-        get { box.value.articleID }
-        _modify { Box.makeUnique(&box); yield &box.value.articleID }
-    }
-    /// That article's title when it was quoted.
-    package var articleTitle: String {
-        get { box.value.articleTitle }
-        _modify { Box.makeUnique(&box); yield &box.value.articleTitle }
+    /// The IDs of the articles that an acknowledgement offers.
+    package var offered: [String] {
+        get { box.value.offered }
+        _modify { Box.makeUnique(&box); yield &box.value.offered }
     }
 
     package init(
@@ -1310,10 +1299,9 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         by: PrincipalID = PrincipalID(""),
         answered: ForwardedMessage? = nil,
         replies: [ForwardedMessage] = [],
-        articleID: String = "",
-        articleTitle: String = ""
+        offered: [String] = []
     ) {
-        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, isByAI: isByAI, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies, articleID: articleID, articleTitle: articleTitle))
+        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, isByAI: isByAI, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies, offered: offered))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -19,9 +19,9 @@ package struct EmailLayout: Sendable {
     package enum Block: Sendable {
         /// A text by staff, with the markup of `ReplyFormat`.
         case text(String)
-        /// An article of the knowledge base. `html` must be safe, and have the words of `text`. The
-        /// link is the title in the HTML, and the last line in the text.
-        case article(title: String, url: String?, text: String, html: String)
+        /// An article of the knowledge base. The link is the title in the HTML, and the line below
+        /// it in the text. `text` has no markup, and may be empty.
+        case article(title: String, url: String?, text: String)
         /// A text without markup, for sentences that hold a name.
         case plain(String)
         /// A bold line, such as the question above buttons.
@@ -64,7 +64,8 @@ package struct EmailLayout: Sendable {
     private static func text(of block: Block) -> String {
         switch block {
         case .text(let text), .plain(let text), .heading(let text), .note(let text): text
-        case .article(_, let url, let text, _): text + (url.map { "\n\n" + $0 } ?? "")
+        case .article(let title, let url, let text):
+            [title, url ?? "", text].filter { !$0.isEmpty }.joined(separator: "\n")
         case .buttons(let buttons):
             buttons.map { "\($0.label):\n\($0.url)" }.joined(separator: "\n\n")
         case .quote(let quote):
@@ -121,10 +122,10 @@ package struct EmailLayout: Sendable {
     private func html(of block: Block, _ pictures: inout Set<Int>) -> String {
         switch block {
         case .text(let text): return Self.div(ReplyFormat.blocks(text), "white-space:pre-wrap")
-        case .article(let title, let url, _, let html):
+        case .article(let title, let url, let text):
             let name = Self.lines(title)
             let link = url.flatMap(ReplyFormat.linkAttributes).map { "<a\($0)>\(name)</a>" }
-            return Self.div(#"<h2 style="margin:0;font-size:22px">\#(link ?? name)</h2>"# + html)
+            return Self.div(link ?? name, "font-weight:600") + Self.div(Self.lines(text))
         case .plain(let text): return Self.div(Self.lines(text))
         case .heading(let text): return Self.div(Self.lines(text), "font-weight:600")
         case .note(let text): return Self.div(Self.lines(text), isSoft: true)

@@ -73,20 +73,4 @@ struct AIAgentTests {
             #expect(handed.escalation?.reason == "The customer wrote again.")
         }
     }
-
-    /// A crashed AI agent cannot release its cases. The cluster releases each one once its customer
-    /// has waited too long for a reply.
-    @Test func casesOfACrashedAIAgentAreReleased() async throws {
-        try await withCase(queue: { ($0.aiSendsUnseen, $0.absentTime) = (true, "1s") }) {
-            cast,
-            id in
-            try await cast.robot.cases.execute(.assignToMe, on: id)
-            try await cast.robot.cases.execute(.requestInfo(answer), on: id)
-            try await cast.kim.cases.execute(.comment("It does not help."), on: id)
-            try await eventually {
-                let record = try await cast.supervisor.cases.get(id)
-                return record.status == .new && record.owner.isEmpty
-            }
-        }
-    }
 }

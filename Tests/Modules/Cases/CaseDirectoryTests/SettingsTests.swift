@@ -25,7 +25,6 @@ import Testing
                 "mask-card-numbers=on", "private-webhooks=off", "crm-link=",
                 "setup-checklist=on",
                 "chat-email-delay=2m", "ai-chat-wait=3s",
-                "ai-threshold=0.20", "ai-threshold-mixed=0.20",
                 "embedding-url=", "embedding-model=", "embedding-key=",
                 "model-url=", "model-name=", "model-key=",
                 "mail-rate=0", "mail-return-tags=on", "automatic-mails=4",
@@ -87,22 +86,6 @@ import Testing
         }
         #expect(field == name && reason.hasPrefix("takes "))
         #expect(cluster.state.settings == ClusterSettings())
-    }
-
-    @Test func eachWayOfScoringHasItsThreshold() throws {
-        var cluster = TestCluster.founded()
-        func set(_ text: String) -> SystemCommand {
-            .setSettings([NamedValue("ai-threshold", text)])
-        }
-        for text in ["20", "1.001", "0.2000", "-0.2", ".", "0.1.2"] {
-            #expect(cluster.apply(set(text)).refusal != nil, "\(text)")
-        }
-        for (text, shown) in [("1", "1.00"), (".05", "0.05"), ("0,125", "0.125")] {
-            cluster.must(set(text))
-            #expect(cluster.state.settings.value(of: "ai-threshold") == shown)
-        }
-        let settings = try cluster.reloaded().settings
-        #expect([.pieces, .mixed].map(settings.aiThreshold) == [125, 200])
     }
 
     @Test func mailRelayTakesADirectory() throws {

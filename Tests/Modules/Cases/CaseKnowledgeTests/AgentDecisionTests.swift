@@ -3,96 +3,54 @@ import TestTraits
 import Testing
 
 @Suite(.short) struct AgentDecisionTests {
-    private typealias Article = AgentConversation.Article
+    private typealias Line = AgentConversation.Line
 
-    private let fuse = Article(id: "fuse", title: "Change a fuse")
-    private let bulb = Article(id: "bulb", title: "Talk to a person about bulbs")
-    private let cord = Article(id: "cord", title: "Cords")
-    private let refund = Article(id: "refund", title: "Refunds", isSendable: false)
-    private let dark = AgentConversation.Line.asked("My lamp is dark")
+    private let dark = Line.asked("My lamp is dark")
+    private let hello = Line.asked("Hello", isSmallTalk: true)
 
-    private func decide(
-        _ lines: AgentConversation.Line...,
-        isChat: Bool = true,
-        matches: [Article] = [],
-        isConfident: Bool = false
-    ) -> AgentDecision {
-        AgentConversation(lines, isChat: isChat)
-            .decide(matches: matches, isConfident: isConfident, starters: [cord])
+    private func offer(_ ids: String...) -> Line { .replied(ids.map { .init(id: $0, title: $0) }) }
+
+    private func decide(_ lines: Line..., matches: [String] = []) -> AgentDecision {
+        AgentConversation(lines).decide(matches: matches)
     }
 
-    @Test(arguments: [true, false])
-    func onlyASendableArticleWithAClearLeadIsQuoted(isChat: Bool) {
-        func decision(_ matches: [Article], _ isConfident: Bool) -> AgentDecision {
-            decide(dark, isChat: isChat, matches: matches, isConfident: isConfident)
-        }
-        #expect(decision([fuse, bulb], true) == .quote("fuse"))
-        #expect(decision([refund, fuse], true) == .handOver(.notApproved))
-        #expect(decision([refund, fuse], false) == .handOver(.unsure))
-        #expect(decision([], true) == .handOver(.noMatch))
-        #expect(
-            decision([fuse, refund, bulb], false)
-                == (isChat ? .offer(["fuse", "bulb"]) : .handOver(.unsure))
-        )
+    @Test func atMostThreeArticlesAreOffered() {
+        #expect(decide(dark, matches: ["a", "b", "c", "d"]) == .offer(["a", "b", "c"]))
+        #expect(decide(dark) == .handOver(.noMatch))
     }
 
-    @Test func aRequestForAPersonBeatsAnyArticle() {
-        let angry = AgentConversation.Line.asked("I want a refund, I want to talk to a person")
-        #expect(
-            decide(angry, dark, matches: [fuse], isConfident: true)
-                == .handOver(.requested(.person))
-        )
+    @Test func aRequestBeatsAnyArticleAndUrgencyAnyRequest() {
+        let angry = Line.asked("I want a refund, I want to talk to a person")
+        #expect(decide(angry, dark, matches: ["fuse"]) == .handOver(.requested(.person)))
+        let hurried = Line.asked("This is urgent. I want to talk to a person")
+        #expect(decide(hurried, matches: ["fuse"]) == .handOver(.requested(.urgent)))
     }
 
-    @Test func anEmailIsAnsweredOnce() {
-        #expect(
-            decide(dark, .quoted(fuse), dark, isChat: false, matches: [bulb], isConfident: true)
-                == .handOver(.replied)
-        )
-        #expect(
-            decide(dark, dark, isChat: false, matches: [bulb], isConfident: true)
-                == .handOver(.replied)
-        )
-        #expect(decide(dark, .quoted(fuse), isChat: false) == .handOver(.undelivered))
-    }
-
-    @Test func onlyAnOfferedTitleCanBeChosen() {
-        #expect(decide(dark, .offered([fuse, bulb]), .asked(bulb.title)) == .quote("bulb"))
-        #expect(decide(dark, .offered([fuse]), .asked(refund.title)) == .handOver(.noMatch))
+    @Test func aGreetingGetsNoArticleAndIsNoTry() {
+        #expect(decide(hello, matches: ["fuse"]) == .askForQuestion)
+        #expect(decide(hello, offer(), hello) == .handOver(.noQuestion))
+        #expect(decide(hello, offer(), dark, offer("a"), dark, matches: ["b"]) == .offer(["b"]))
     }
 
     @Test func theThirdQuestionGoesToPeople() {
-        let hello = AgentConversation.Line.asked("Hello", isSmallTalk: true)
-        let choice = AgentConversation.Line.asked(fuse.title)
-        #expect(decide(hello) == .offer(["cord"]))
-        #expect(decide(hello, .offered([cord]), hello) == .handOver(.noQuestion))
-        // Neither the greeting nor the choice of a title is a try.
-        let lines = [hello, .offered([cord]), dark, .offered([fuse]), choice, .quoted(fuse), dark]
-        func decision(_ lines: [AgentConversation.Line], _ best: Article) -> AgentDecision {
-            AgentConversation(lines, isChat: true)
-                .decide(matches: [best], isConfident: true, starters: [])
-        }
-        #expect(decision(lines, bulb) == .quote("bulb"))
-        #expect(decision(lines + [.quoted(bulb), dark], cord) == .handOver(.triedTwice))
+        let third = decide(dark, offer("a"), dark, offer("b"), dark, matches: ["c"])
+        #expect(third == .handOver(.triedTwice))
     }
 
-    @Test func nothingIsSaidTwice() {
-        #expect(
-            decide(dark, .quoted(fuse), dark, matches: [fuse], isConfident: true)
-                == .handOver(.triedTwice)
-        )
-        #expect(decide(dark, .offered([fuse, bulb]), dark, matches: [bulb]) == .handOver(.unsure))
+    @Test func nothingIsOfferedTwice() {
+        #expect(decide(dark, offer("a"), dark, matches: ["a", "b"]) == .handOver(.triedTwice))
+        #expect(decide(dark, offer("a"), dark, matches: ["b", "a"]) == .offer(["b"]))
     }
 
-    @Test func plainThanksNeedNoReply() {
+    @Test func plainThanksGetTheButtonsAgain() {
         func decision(_ text: String) -> AgentDecision {
-            decide(dark, .quoted(fuse), .asked(text, isSmallTalk: true))
+            decide(dark, offer("fuse"), .asked(text, isSmallTalk: true))
         }
         for text in [
             "Thanks!", "ok, thank you very much", "Tack så mycket", "thanks, that helped",
             "tack, det hjälpte",
         ] {
-            #expect(decision(text) == .wait, "\(text)")
+            #expect(decision(text) == .askWhetherItHelped, "\(text)")
         }
         for text in [
             "No thanks", "ok", "thanks?", "nej tack", "thanks, that didn't help",
@@ -100,10 +58,5 @@ import Testing
         ] {
             #expect(decision(text) == .handOver(.noQuestion), "\(text)")
         }
-    }
-
-    @Test(arguments: ["That did not help", "This doesn't answer my question", "Det hjälpte inte"])
-    func aComplaintAboutTheAnswerGetsNoMoreArticles(text: String) {
-        #expect(decide(dark, .quoted(fuse), .asked(text)) == .handOver(.noQuestion))
     }
 }

@@ -8,23 +8,17 @@ extension RandomValues {
             article: maybe { $0.articleReference() },
             offered: list { $0.articleReference() },
             suggested: list { $0.text() },
-            leadThousandths: UInt32(below(1_001)),
             scoring: maybe { $0.pick(Scoring.allCases) }
         )
     }
 
     mutating func assistance() -> Assistance {
-        let choice = ArticleChoice(
-            pick: pick(ArticleChoice.Pick.allCases),
-            scoring: pick(Scoring.allCases),
-            leadThousandths: maybe { UInt32($0.below(1_001)) }
-        )
-        return Assistance(
+        Assistance(
             outcome: maybe { $0.pick(Assistance.Outcome.allCases) },
             handOver: maybe { $0.handOver() },
-            quoted: list { $0.text() },
+            offered: list { $0.text() },
             inserted: list { $0.text() },
-            choice: flag() ? choice : nil
+            lacksArticle: flag()
         )
     }
 

@@ -155,15 +155,10 @@ package final class ServiceContext: Sendable {
         switch action {
         case .escalate(_, .queue(let queue), _):
             command.escalationQueue = version.state.queueFacts(queue)
-        case .create(var new):
+        case .create(let new):
             command.shardCount = UInt32(shards.count)
             command.setsPending = new.sendsMessage
-            if let limit = version.state.assistantLimit(for: new, by: actor) {
-                new.assistantLimit = limit
-                command.action = .create(new)
-            }
-        // The built-in AI agent's notes repeat the customer's words.
-        case .note(let text) where actor.id != .assistant:
+        case .note(let text):
             command.named = version.state.people(namedIn: text, by: actor.id)
         case .scheduleReply: command.setsPending = !keepsOpen
         case .comment where actor.role.isPerson: command.setsPending = !keepsOpen

@@ -14,10 +14,12 @@ final class HintBoard: Sendable {
 
     /// The chats whose visitors have left, in two generations: the older one is dropped as a whole.
     private let left = Mutex<(newer: Set<CaseID>, older: Set<CaseID>)>(([], []))
-    private let listener = Mutex<(@Sendable (PassHint) -> Void)?>(nil)
+    private let listeners = Mutex<[@Sendable (PassHint) -> Void]>([])
 
-    /// Sets the function that gets every hint, on any thread.
-    func listen(_ body: @escaping @Sendable (PassHint) -> Void) { listener.withLock { $0 = body } }
+    /// Adds a function that gets every hint, on any thread.
+    func listen(_ body: @escaping @Sendable (PassHint) -> Void) {
+        listeners.withLock { $0.append(body) }
+    }
 
     func hasLeft(_ id: CaseID) -> Bool {
         left.withLock { $0.newer.contains(id) || $0.older.contains(id) }
@@ -33,7 +35,7 @@ final class HintBoard: Sendable {
                 left.older.remove(hint.id)
             }
         }
-        listener.withLock { $0 }?(hint)
+        for listener in listeners.withLock({ $0 }) { listener(hint) }
     }
 }
 

@@ -60,6 +60,10 @@ extension IntakeJob {
         if answersOurEmail { chosen.insert(.notSpam) }
         let outcome = await context.runTriggers(on: &new, saying: contact.text, keeping: chosen)
         if !isFollowUp, new.spam == nil {
+            if acknowledgedAddress != nil, outcome.acknowledgement != .withheld {
+                let words = NewCase.question(titled: contact.topic, contact.text)
+                await context.consultAssistant(on: &new, saying: words, language: contact.language)
+            }
             new.acknowledgement = await acknowledgement(of: new, outcome.acknowledgement)
         }
         return context.command(intakeActor, target: nil, action: .create(new))
@@ -143,11 +147,13 @@ extension IntakeJob {
         case .withheld: return ""
         case .savedReply(let text): template = text
         case nil:
-            guard state.rules(of: new.queue.id).acknowledges else { return "" }
+            guard state.rules(of: new.queue.id).acknowledges || new.offersArticles else {
+                return ""
+            }
         }
         // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
         guard let uri = acknowledgedAddress,
-            (try? await context.allows(.acknowledgement, to: uri)) == true
+            (try? await context.allowsAcknowledgement(to: uri)) == true
         else { return "" }
         // Anybody can write a stranger's address beside a name that is an advertisement. One word
         // of letters is too little for that.
@@ -161,11 +167,12 @@ extension IntakeJob {
         )
     }
 
-    /// False if neither the queue nor any trigger would acknowledge the mail.
+    /// False if neither the queue, its AI agent nor any trigger would acknowledge the mail.
     var mayBeAcknowledged: Bool {
         let state = context.system.machine.state
         return acknowledgedAddress != nil
             && (state.rules(of: queue.id).acknowledges
+                || state.assistantServes(queue.id)
                 || context.compiledTriggers.current(in: state).mayAcknowledge)
     }
 

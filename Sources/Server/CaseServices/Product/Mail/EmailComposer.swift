@@ -77,7 +77,7 @@ struct EmailComposer {
         var layout = EmailLayout(
             company: names.company,
             languageCode: t.code,
-            [words, .text(signature)] + actions + quotes.map { .quote($0) }
+            words + actions + quotes.map { .quote($0) }
         )
         // The tag stays out of the subject, because Gmail begins a new conversation when the
         // subject changes.
@@ -130,16 +130,28 @@ struct EmailComposer {
             ? usual.text(t) : message.text
     }
 
-    /// The built-in AI agent's message is an article's Markdown. Its title links to the help center.
-    private var words: EmailLayout.Block {
-        guard !message.articleID.isEmpty else { return .text(text) }
-        let (article, site) = (Markdown(message.text), settings.deskAddress)
-        return .article(
-            title: message.articleTitle,
-            url: HelpLink.url(of: message.articleID, at: site),
-            text: article.plainText(site: site),
-            html: article.html(topHeading: 3, site: site)
-        )
+    private var words: [EmailLayout.Block] { [.text(text)] + offer + [.text(signature)] }
+
+    /// The articles that an acknowledgement offers, as they are now, and the button that closes the
+    /// case. Without a help center to link to, an article is sent whole.
+    private var offer: [EmailLayout.Block] {
+        let site = settings.deskAddress
+        let articles = message.offered.compactMap { state.article($0) }.filter(\.isSendable)
+        guard !articles.isEmpty else { return [] }
+        var blocks: [EmailLayout.Block] = [
+            .plain(t("A person will reply to you. Meanwhile, an AI agent suggests these articles:"))
+        ]
+        for article in articles {
+            let url = HelpLink.url(of: article.name, at: site)
+            let text = url == nil ? Markdown(article.text).plainText() : ""
+            blocks.append(.article(title: article.title, url: url, text: text))
+        }
+        guard !link.isEmpty else { return blocks }
+        let solved = link.replacing("/case#", with: "/case/works#")
+        return blocks + [
+            .plain(t("If one of them solved your problem, you can close your case:")),
+            .buttons([.init(t("This solved it"), solved)]),
+        ]
     }
 
     private var signature: String {
@@ -202,8 +214,6 @@ struct EmailComposer {
         }
         guard message.history.isEmpty else { return message.history.map(quote) }
         guard var answered = message.answered else { return [] }
-        // The built-in AI agent sends nothing but the article, since a sender can be made up.
-        if message.by == .assistant { return [] }
         // The customer may have pasted a link, and will pass this email on in their reply.
         let whole = LinkSecrets.blanked(answered.text)
         answered.text = TextHygiene.prefix(of: whole, bytesMax: Self.answeredBytesMax)

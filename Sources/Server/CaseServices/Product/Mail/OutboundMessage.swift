@@ -15,13 +15,6 @@ extension OutboundMessage {
     var isForCustomer: Bool { forwarded == nil && mail.sentTo == record.mailAddress }
 }
 
-extension Interaction {
-    /// True if the intake has recorded a sender, and no doubt about them.
-    fileprivate var hasProvedSender: Bool {
-        info.contains { $0.name == "from" } && !info.contains { $0.name == Self.sender }
-    }
-}
-
 extension ReadOutboundMessage: ShardQuery {
     /// The number of earlier history entries to search for Message-IDs for the References header.
     /// Real mail threads are shorter than this.
@@ -30,9 +23,6 @@ extension ReadOutboundMessage: ShardQuery {
     /// The maximum number of IDs in References. The thread's first mail and the latest mails are
     /// kept.
     private static let referencesMax = 20
-
-    /// The built-in AI agent's only answer to an email is among this many first entries.
-    private static let assistantEntriesMax = 100
 
     func read(_ shard: ShardReader) throws -> OutboundMessage? {
         guard let record = try shard.record(id) else { return nil }
@@ -83,18 +73,8 @@ extension ReadOutboundMessage: ShardQuery {
             try addReplies(after: after, to: &outbound, shard)
             return outbound
         }
-        if found.by == .assistant, case .commentAdded(let message, _) = found.event,
-            let article = message.articles?.article
-        {
-            (outbound.articleID, outbound.articleTitle) = (article.id, article.title)
-        }
-        if outbound.isAutomatic, found.by == .assistant || record.answers == 0,
-            let title = try articleSentToUnprovedSender(of: record, shard)
-        {
-            // No person has read the incoming mail, and its From may be a stranger's address. Its
-            // subject, name and text must not reach them in the company's name.
-            (outbound.subject, outbound.record.requester.name) = (title, "")
-            return outbound
+        if found.role == .intake, case .commentAdded(let message, _) = found.event {
+            outbound.offered = message.articles?.offered.map(\.id) ?? []
         }
         if copy > 0 { outbound.history = try history(for: outbound.recipient, of: record, shard) }
         // An acknowledgement repeats nothing, because the sender's address may be forged.
@@ -135,23 +115,6 @@ extension ReadOutboundMessage: ShardQuery {
             new.channel == .email, !first.isWithheld(on: record)
         else { return "" }
         return new.title
-    }
-
-    /// Returns the title of the article with which the built-in AI agent answered an email, unless
-    /// a mail server has proved that email's sender.
-    private func articleSentToUnprovedSender(
-        of record: CaseRecord,
-        _ shard: ShardReader
-    ) throws -> String? {
-        guard record.assistant != nil, record.channel == .email else { return nil }
-        let entries = try shard.entries(of: id, limit: Self.assistantEntriesMax, includeStaff: true)
-        guard entries.first?.event.interaction?.hasProvedSender != true else { return nil }
-        for entry in entries where entry.by == .assistant {
-            if case .commentAdded(let sent, _) = entry.event {
-                return sent.articles?.article?.title
-            }
-        }
-        return nil
     }
 
     /// Returns the recipients of the customer's last mail before this entry.

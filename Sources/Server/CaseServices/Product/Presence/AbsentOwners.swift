@@ -14,9 +14,6 @@ import Synchronization
 ///
 /// Each shard's leader checks its own cases. A case is returned only if it has not changed since
 /// the check, so an owner who replies at the same moment keeps it.
-///
-/// An AI agent's presence cannot be trusted, because it still appears online after a crash. It is
-/// therefore always treated as absent, and keeps a case only by replying in time.
 package final class AbsentOwners<Machine: RoutedMachine>: Sendable
 where Machine.Command == ShardCommand, Machine.Answer == ShardResult {
     package typealias Shard = GroupRoute<Machine>
@@ -150,14 +147,10 @@ package struct OverdueCases: Sendable {
 
     init(_ absences: Absences, _ directory: SystemState, at now: Timestamp) {
         let shortest = directory.queues.map(\.absentTime).min() ?? .seconds(0)
-        let people = absences.people.filter {
+        // An AI agent's cases have timers of their own.
+        owners = absences.people.filter {
             $0.since + shortest <= now && directory.principal($0.id)?.role != .aiAgent
         }
-        owners =
-            people
-            + directory.owners.filter { $0.role == .aiAgent }.map {
-                Absence(id: $0.id, since: .zero)
-            }
         self.directory = directory
         self.now = now
     }

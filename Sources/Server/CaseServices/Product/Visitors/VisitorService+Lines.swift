@@ -133,10 +133,8 @@ extension VisitorService {
             new.follow(old, state)
             await context.runTriggers(on: &new, keeping: .queue)
             // A new question after "That helped" is for the AI agent again.
-            if old.owner == .assistant, state.assistantServes(new.queue.id),
-                ChatTitle.of(message.text) != nil, new.triggerRun?.noAssistant != true
-            {
-                new.assistantLimit = state.settings.aiChatWait
+            if old.owner == .assistant, ChatTitle.of(message.text) != nil {
+                await context.consultAssistant(on: &new, saying: message.text, language: nil)
             }
             // A visitor may close their own case, so a follow-up counts as any new case does.
             new.spam = try await count(new, files: comment.files, as: scope, from: network)

@@ -9,7 +9,6 @@ import Testing
     private static let quote = ArticleUse(
         article: fuse,
         suggested: ["fuse", "internal"],
-        leadThousandths: 237,
         scoring: .pieces
     )
     private let reply = CaseAction.comment(CaseMessage(text: "Change the fuse."))
@@ -101,16 +100,48 @@ import Testing
         }
     }
 
-    @Test func firstReplyWithAnArticleIsTheAgentsChoice() throws {
-        var (greeting, another) = (Self.quote, Self.quote)
-        (greeting.article, another.article) = (nil, ArticleReference(id: "bulb"))
+    @Test func aQuestionIsUnansweredUntilAPersonSendsAnArticle() throws {
+        var greeting = Self.quote
+        greeting.article = nil
         var record = try step(Fixture.record(.open), reply, by: .owner, greeting).record
-        #expect(record.assistanceMarks == [.init(.choseNothing, "1:230"), .init(.unanswered)])
-        for use in [another, Self.quote, greeting] {
+        #expect(record.assistanceMarks == [.init(.unanswered)])
+        for use in [Self.quote, greeting] {
             record = try step(record, reply, by: .owner, use).record
         }
-        let marks = record.assistanceMarks
-        #expect(marks.dropLast() == [.init(.inserted, "bulb"), .init(.inserted, "fuse")])
-        #expect(marks.last?.choice == .init(pick: .another, scoring: .pieces, leadThousandths: 230))
+        #expect(record.assistanceMarks == [.init(.inserted, "fuse")])
+    }
+
+    private func acknowledged(offering articles: [ArticleReference]) throws -> CaseStep {
+        var new = Fixture.newCase()
+        new.requester.address = "ann@example.com"
+        (new.acknowledgement, new.offer) = ("Thank you.", ArticleUse(offered: articles))
+        var create = Fixture.command(.create(new), by: .thirdParty)
+        create.mail = MailFacts(domain: "example.com", incarnation: 1)
+        return try CaseMachine.step(nil, create, at: Fixture.now, newID: Fixture.id).get()
+    }
+
+    @Test func articlesInTheAcknowledgementLeaveTheCaseNew() throws {
+        let created = try acknowledged(offering: [Self.fuse])
+        let record = created.record
+        #expect(articles(in: created.events.last)?.offered == [Self.fuse])
+        #expect(record.status == .new && record.waitsSince == Fixture.now && !record.isAnswered)
+        #expect(record.assistanceMarks.contains(.init(.acknowledged)))
+        let solved = try step(record, .acceptSolution(), by: .requester).record
+        #expect(solved.status == .closed && solved.milestones[.resolvedByAIAgent] != nil)
+        #expect(solved.assistanceMarks.contains(.init(.resolved, "fuse")))
+
+        // The button still closes the case after a person's reply, but that person has resolved it.
+        let answered = try step(record, reply, by: .agent).record
+        let late = try step(answered, .acceptSolution(), by: .requester).record
+        #expect(late.status == .closed && late.milestones[.resolvedByAIAgent] == nil)
+        #expect(late.milestones[.resolved] != nil && late.assistance?.outcome == .acknowledged)
+    }
+
+    @Test func withoutArticlesThereIsNothingToAccept() throws {
+        let record = try acknowledged(offering: []).record
+        #expect(record.assistanceMarks == [.init(.unanswered)])
+        #expect(throws: CaseRefusal.wrongStatus(action: .acceptSolution, status: .new)) {
+            try step(record, .acceptSolution(), by: .requester)
+        }
     }
 }

@@ -49,7 +49,7 @@ import Testing
         (record, events) = (step.record, step.events)
     }
 
-    private mutating func answer(_ use: ArticleUse = ArticleUse(article: article)) throws {
+    private mutating func answer(_ use: ArticleUse? = ArticleUse(offered: [article])) throws {
         try act(.comment(CaseMessage(text: "Change the fuse.")), by: assistant) {
             $0.articles = use
         }
@@ -62,7 +62,7 @@ import Testing
         try act(.comment(CaseMessage(text: "Which fuse?")), by: visitor)
     }
 
-    @Test mutating func aChatRingsIfTheAIAgentIsLate() throws {
+    @Test mutating func aChatOnWhichALateAIAgentSaidNothingIsNew() throws {
         #expect(record.status == .open && record.owner == .assistant && record.awaitsAssistant)
         // More lines do not postpone the deadline.
         try ask()
@@ -71,18 +71,18 @@ import Testing
         #expect(result(.noAnswer, by: system).refusal == .notDue(dueAt: Fixture.now + Self.limit))
         now = Fixture.now + Self.limit
         try act(.noAnswer, by: system)
-        #expect(record.status == .escalated && record.escalation?.cause == .late)
-        #expect(record.escalation?.target == .queue(record.queue) && record.ringsUntil != nil)
+        #expect(record.status == .new && record.owner == nil && record.ringsUntil != nil)
         #expect(dueAt == nil && !record.isUnanswered && record.waitsSince == Fixture.now)
     }
 
-    @Test mutating func anAnswerStopsTheTimerAndIsNoFirstResponse() throws {
-        try answer()
-        #expect(dueAt == nil && record.noReply != nil && record.stage == .pending)
-        #expect(record.firstResponseAt == nil && record.isAnswered)
-        #expect(record.workedOnSince == nil, "the SLA clock stands on the customer's turn")
+    @Test mutating func aChatRingsIfTheAIAgentIsLateWithItsSecondLine() throws {
+        try answer(nil)
         try ask()
-        #expect(dueAt == now + Self.limit && record.awaitsAssistant && record.workedOnSince == now)
+        #expect(dueAt == now + Self.limit && record.awaitsAssistant && !record.hasAIAnswer)
+        now = now + Self.limit
+        try act(.noAnswer, by: Fixture.Who.system.actor)
+        #expect(record.status == .escalated && record.escalation?.cause == .late)
+        #expect(record.escalation?.target == .queue(record.queue) && record.ringsUntil != nil)
     }
 
     @Test mutating func aSecondAnswerToOneVersionIsRefused() throws {
@@ -94,14 +94,29 @@ import Testing
         #expect(again.refusal == .staleVersion(current: record.version))
     }
 
-    @Test mutating func titlesAreNoAnswer() throws {
-        try answer(ArticleUse(offered: [Self.article]))
-        #expect(!record.awaitsAssistant && !record.isAnswered && record.waitsSince == Fixture.now)
-        #expect(record.stage == .pending)
-        now = now + CaseLimits.chatIdleTime
+    @Test mutating func anOfferStopsNoClockAndSilenceEscalates() throws {
+        try answer()
+        #expect(!record.awaitsAssistant && !record.isAnswered && record.stage == .pending)
+        #expect(record.waitsSince == Fixture.now && record.workedOnSince == Fixture.now)
+        now = now + .seconds(120)
         #expect(dueAt == now)
         try act(.noAnswer, by: Fixture.Who.system.actor)
         #expect(record.status == .escalated && record.escalation?.cause == .silence)
+        #expect(record.queuedAt == Fixture.now && !record.isUnanswered)
+    }
+
+    @Test mutating func aChatThatBecomesUrgentIsDueAtOnce() throws {
+        try answer()
+        try act(.update(FieldUpdate(priority: .urgent)), by: Fixture.Who.supervisor.actor)
+        #expect(dueAt == now)
+        try act(.noAnswer, by: Fixture.Who.system.actor)
+        #expect(record.escalation?.cause == .urgent)
+    }
+
+    @Test mutating func anEscalationAsUrgentSetsThatPriority() throws {
+        let escalate = CaseAction.escalate(reason: "", target: .queue(record.queue), summary: "")
+        try act(escalate, by: assistant) { $0.handOver = .urgent }
+        #expect(record.status == .escalated && record.priority == .urgent)
     }
 
     @Test mutating func anUnseenAnswerIsNotEmailed() throws {
@@ -109,13 +124,6 @@ import Testing
         now = try #require(record.chat?.emailAt)
         let mail = record.mailFacts(for: .emailReplies, incarnation: 1)
         try act(.emailReplies, by: Fixture.Who.system.actor) { $0.mail = mail }
-        #expect(events.allSatisfy { $0.outgoingMail == nil } && record.awaitsAssistant)
-    }
-
-    @Test mutating func aNoteEndsTheTurnWithoutAReply() throws {
-        try answer()
-        try ask()
-        try act(.note("The customer said thanks."), by: assistant)
-        #expect(dueAt == nil && record.waitsSince == nil && record.noReply != nil)
+        #expect(events.allSatisfy { $0.outgoingMail == nil } && dueAt != nil)
     }
 }

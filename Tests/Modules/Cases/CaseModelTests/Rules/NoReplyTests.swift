@@ -94,17 +94,13 @@ import Testing
     mutating func silenceAfterAnAIAgentsAnswerEscalates(answer: CaseAction) throws {
         try act(.create(Fixture.newCase()), by: .requester)
         try act(.assignToMe, by: .ai)
-        #expect(due(.noReply) == nil, "the customer still waits")
+        #expect(due(.assistant) == now + CaseLimits.assistantSilence)
         try act(answer, by: .ai)
-        try arrive()
-        let end = try #require(due(.noReply))
-        let replied = Fixture.result(
-            record,
-            .comment(CaseMessage(text: "No.")),
-            by: .requester,
-            at: now
-        )
-        #expect(replied.value?.record.timers.isEmpty == true)
+        let end = try #require(due(.assistant))
+        #expect(end == now + CaseLimits.assistantSilence && record?.waitsSince == Self.thursday)
+        // Its next message gains it no time.
+        try act(.comment(CaseMessage(text: "Hello?")), by: .ai, at: now + .seconds(60))
+        #expect(due(.assistant) == end)
         try act(.noAnswer, by: .system, at: end)
         #expect(record?.status == .escalated && record?.owner == nil)
         #expect(record?.escalation?.target == .queue(Fixture.queue.id))

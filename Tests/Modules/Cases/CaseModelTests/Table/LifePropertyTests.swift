@@ -119,11 +119,15 @@ private struct Life {
         guard record.status != .deleted else { return demand(marks.isEmpty, "marks", step) }
         func has(_ kind: AssistanceMark.Kind) -> Bool { marks.contains(AssistanceMark(kind)) }
         let isWithAI = record.ownerRole == .aiAgent && record.status.isLive
-        let ends = [has(.resolved), has(.handedOver), has(.ended), isWithAI].count { $0 }
+        let outcomes: [AssistanceMark.Kind] = [.resolved, .handedOver, .ended, .acknowledged]
+        let ends = outcomes.count(where: has) + (isWithAI ? 1 : 0)
+        let hasTimer = record.timers.contains { $0.kind == .assistant }
+        let isHidden = isWithAI && record.status != .parked && record.status != .assigned
+        demand(hasTimer == (isHidden && !record.isInCall), "an AI agent's timer", step)
         demand(ends == (has(.handled) ? 1 : 0), "outcomes", step)
         demand(has(.handedOver) == marks.contains { $0.reason != nil }, "a reason", step)
         guard before?.status != .deleted, before?.assistance?.outcome != .resolved else { return }
-        let isAccepted = step.audit.action == .acceptSolution && before?.ownerRole == .aiAgent
+        let isAccepted = step.audit.action == .acceptSolution && record.answers == 0
         demand(!has(.resolved) || isAccepted, "resolved without the customer", step)
     }
 

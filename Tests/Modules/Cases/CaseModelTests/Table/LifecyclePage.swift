@@ -166,6 +166,8 @@ enum LifecyclePage {
         case .replyAwaitsPending: "If the last reply left it open only for the visitor's sake."
         case .answerIsMissing: "If the customer is left without a reply."
         case .aiAgentOwns: "If an AI agent owns it."
+        case .aiAgentSaidNothing: "If an AI agent owns it, and has said nothing."
+        case .aiAgentAnswered: "If an AI agent has offered articles or an answer."
         case .agentAnswered:
             "If an agent answers a transfer, or the call of a case that no teammate has accepted. They become the owner, even above their limit. An AI agent gets only a New case."
         case .callerWaits: "If the customer's call is answered or missed, or leaves a voicemail."

@@ -1,44 +1,77 @@
+import CaseAPI
 import CaseDirectory
+import CaseKnowledge
 import CaseModel
 import Primitives
 
-/// Decides which new cases the built-in AI agent gets. All others go to people as usual.
 extension SystemState {
-    /// True if the queue has the AI agent switched on, and there is an article that it may send.
+    /// True if the queue has the AI agent switched on, and there is an article that it may offer.
     func assistantServes(_ id: QueueID) -> Bool {
         queue(id)?.hasAssistant == true && articles.contains(where: \.isSendable)
     }
+}
 
-    /// Returns the time that the AI agent gets for each message of a new case, or nil if the case is
-    /// not for it.
-    func assistantLimit(for new: NewCase, by actor: Actor) -> TimeSpan? {
-        // A follow-up goes on with a conversation, and another team may want a shared email.
-        guard assistantServes(new.queue.id), !actor.role.isStaff, !new.isSample, new.call == nil,
-            new.links.isEmpty, new.alsoFor.isEmpty, new.priority != .urgent,
-            new.triggerRun?.noAssistant != true
-        else { return nil }
-        guard new.chatWidget.isEmpty else { return settings.aiChatWait }
-        return hasSafeAddress(new, by: actor) ? CaseLimits.assistantTimeMax : nil
+extension CaseMessage {
+    /// The code of the language in which a visitor reads the page, if a first message has it.
+    var language: String? { interaction?.info.first { $0.name == "language" }?.value }
+}
+
+extension NewCase {
+    /// Joins a subject and its text. A subject that was taken from the text is not repeated.
+    static func question(titled subject: String, _ text: String) -> String {
+        text.hasPrefix(subject.dropLast()) ? text : subject + "\n" + text
+    }
+}
+
+extension ServiceContext {
+    /// Lets the built-in AI agent look at a case that is about to be created, after its triggers.
+    ///
+    /// An email or a form gets the articles for its acknowledgement. A chat becomes the AI agent's
+    /// only if that has something to say, so any other case stays New. `text` is the customer's own
+    /// words, and `language` a code or nil.
+    func consultAssistant(on new: inout NewCase, saying text: String, language: String?) async {
+        let state = system.machine.state
+        guard state.assistantServes(new.queue.id), !new.isSample, new.spam == nil,
+            new.priority != .urgent, new.triggerRun?.noAssistant != true
+        else { return }
+        let isChat = !new.chatWidget.isEmpty
+        let chat = AgentConversation([.visitors(text)])
+        let articles: [ArticleReference]
+        do {
+            articles = try await articlesToOffer(for: isChat ? chat.question : text, in: language)
+        } catch {
+            return  // People get the case without articles, which must never delay it.
+        }
+        guard isChat else {
+            new.offer = ArticleUse(offered: articles)
+            return
+        }
+        switch chat.decide(matches: articles.map(\.id)) {
+        case .handOver(.requested(.urgent)): new.priority = .urgent
+        case .handOver(.noMatch): new.offer = ArticleUse()
+        case .handOver: break
+        case .offer, .askForQuestion, .askWhetherItHelped:
+            new.assistantLimit = state.settings.aiChatWait
+        }
     }
 
-    /// True if an automatic reply reaches the person who asked, and nobody else.
-    private func hasSafeAddress(_ new: NewCase, by actor: Actor) -> Bool {
-        if actor.role == .requester { return new.channel == .api }
-        guard mailFacts != nil, !isOwn(address: new.requester.address) else { return false }
-        // A form's address was only typed, unless the site has signed it.
-        guard new.visitor == nil else {
-            return !new.isUnverified
-        }
-        guard let mail = new.firstMessage.interaction, mail.channel == .email,
-            mail.info.contains(NamedValue("from", new.requester.address)),
-            !new.channelInfo.contains(where: { $0.name == CaseRecord.answersTo })
-        else { return false }
-        return mail.info.allSatisfy { detail in
-            switch detail.name {
-            case "automatic", "automatic-answer", "through", Interaction.forwardedFrom: false
-            case Interaction.sender: detail.value == Interaction.notProved
-            default: true
-            }
-        }
+    /// Returns the articles that the AI agent may offer for a customer's words, best first. A sample
+    /// article's promises are made up, so only a sample's customer gets them.
+    func articlesToOffer(
+        for text: String,
+        in language: String?,
+        toSample: Bool = false
+    ) async throws -> [ArticleReference] {
+        guard !text.isEmpty else { return [] }
+        let found = try await suggest(
+            text,
+            to: .customers,
+            language: language ?? "",
+            limit: AgentConversation.articlesMax
+        )
+        let state = system.machine.state
+        return found.articles.compactMap { state.article($0.id) }
+            .filter { $0.isPublic && (toSample ? $0.isAutomatic : $0.isSendable) }
+            .map { ArticleReference(id: $0.name, title: $0.title, version: $0.version) }
     }
 }

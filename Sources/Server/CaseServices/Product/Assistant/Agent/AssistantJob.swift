@@ -39,6 +39,13 @@ final class AssistantJob: ShardListener {
 
     /// Runs until its task is cancelled.
     func run() async {
+        context.hints.listen { [weak self] passed in
+            guard let self, passed.hint == .left, passed.outline.owner == .assistant,
+                Int(passed.id.shard.rawValue) < wakes.count
+            else { return }
+            // The next tick wakes the shard, so another node has time to say that the visitor is there.
+            changed.withLock { _ = $0.insert(passed.id.shard) }
+        }
         await withDiscardingTaskGroup { group in
             for number in wakes.indices { group.addTask { await self.serve(number) } }
             // An idle cluster wakes no shard's task.
@@ -86,15 +93,15 @@ final class AssistantJob: ShardListener {
     private func answerAll(in shard: GroupRoute<ShardMachine>) async throws {
         while !Task.isCancelled {
             let now = context.clock.now()
-            let records = try await context.read(shard) {
-                try $0.awaitingAssistant(at: now, limit: Self.batchMax)
+            let records = try await context.read(shard) { [hints = context.hints] in
+                try $0.awaitingAssistant(at: now, limit: Self.batchMax, hasLeft: hints.hasLeft)
             }
             guard !records.isEmpty else { return }
             try await handle(records, in: shard)
         }
     }
 
-    /// Hands over the cases of the queues whose AI agent has been switched off.
+    /// Escalates the cases of the queues whose AI agent has been switched off.
     private func releaseAll(
         in shard: GroupRoute<ShardMachine>,
         except queues: [QueueID]

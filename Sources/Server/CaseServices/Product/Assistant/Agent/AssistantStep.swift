@@ -4,7 +4,6 @@ import CaseLabels
 import CaseModel
 import CaseRuntime
 import CaseStore
-import Mail
 import Primitives
 import ShardRuntime
 import Translations
@@ -26,12 +25,15 @@ struct AssistantStep: Sendable {
         let entries = try await context.read(shard) { [id = record.id] in
             try $0.entries(of: id, limit: AgentConversation.entriesMax, includeStaff: true)
         }
-        let conversation = AgentConversation(entries, of: record)
-        var reason = obstacle(hasWholeHistory: entries.last?.number ?? 0 >= record.entryCount)
+        var reason = obstacle(in: entries)
         if reason == nil {
-            // The case was listed because the switch was off, and it is on again.
+            // The switch is on again, or the visitor is back.
             guard record.awaitsAssistant else { return }
-            reason = try await answer(conversation)
+            var language: String?
+            if case .created(let new)? = entries.first?.event {
+                language = new.firstMessage.language
+            }
+            reason = try await answer(AgentConversation(entries), in: language)
         }
         guard let reason else { return }
         let t = state.language(preferring: nil)
@@ -46,8 +48,8 @@ struct AssistantStep: Sendable {
         }
     }
 
-    /// Returns the reason to hand the case over whatever the customer has written, if there is one.
-    private func obstacle(hasWholeHistory: Bool) -> HandOverReason? {
+    /// Returns the reason to escalate the case whatever the visitor has written, if there is one.
+    private func obstacle(in entries: [HistoryEntry]) -> HandOverReason? {
         guard record.isSample || state.queue(record.queue)?.hasAssistant == true else {
             return .unavailable
         }
@@ -55,66 +57,39 @@ struct AssistantStep: Sendable {
         if record.answers > 0 || !record.mergeSources.isEmpty || record.publicAfter > 0 {
             return .takenOver
         }
-        if record.chat != nil, !record.isLiveChat { return .emailReply }
-        if record.isUnverified && !record.isLiveChat {
-            return .noSafeAddress
-        }
-        return hasWholeHistory ? nil : .other
+        if !record.isLiveChat { return .emailReply }
+        if context.hints.hasLeft(record.id) { return .left }
+        return entries.last?.number ?? 0 >= record.entryCount ? nil : .other
     }
 
     // MARK: Answering
 
-    /// Answers, or returns the reason why people must.
-    private func answer(_ conversation: AgentConversation) async throws -> HandOverReason? {
-        let question = conversation.question
-        let found =
-            question.isEmpty ? Suggestions() : try await context.suggest(question, to: .customers)
-        let starters = question.isEmpty ? state.articles.filter(maySend) : []
-        let decision = conversation.decide(
-            matches: found.articles.map {
-                .init(id: $0.id, title: $0.title, isSendable: sendable($0.id) != nil)
-            },
-            isConfident: found.lead >= found.threshold,
-            starters: starters.map { .init(id: $0.name, title: $0.title) }
+    /// Answers, or returns the reason why people must. The visitor gets only articles' titles and
+    /// the two questions here.
+    private func answer(
+        _ conversation: AgentConversation,
+        in language: String?
+    ) async throws -> HandOverReason? {
+        let articles = try await context.articlesToOffer(
+            for: conversation.question,
+            in: language,
+            toSample: record.isSample
         )
-        var use = ArticleUse(suggested: found.articles.map(\.id), leadThousandths: found.lead)
-        use.scoring = question.isEmpty ? nil : found.scoring
+        let t = language.flatMap(Language.named) ?? state.language(preferring: nil)
+        var use: ArticleUse?
         let text: String
-        switch decision {
+        switch conversation.decide(matches: articles.map(\.id)) {
         case .handOver(let reason): return HandOverReason(reason)
-        case .wait:
-            let t = state.language(preferring: nil)
-            let note = t("The customer said thanks, so the AI agent did not reply.")
-            return try await send(.note(note)) == nil ? nil : .unavailable
-        case .quote(let id):
-            guard let article = sendable(id) else { return .notApproved }
-            guard try await isWithinMailLimit() else { return .noSafeAddress }
-            (use.article, text) = (ArticleReference(article), article.text)
+        case .askForQuestion: text = t("Hi! What is your question?")
+        case .askWhetherItHelped:
+            text = t("You are welcome. Did that help, or would you like to talk to a person?")
         case .offer(let ids):
-            use.offered = ids.compactMap(sendable).map(ArticleReference.init)
-            guard !use.offered.isEmpty else { return .notApproved }
-            text = use.offered.map(\.title).joined(separator: "\n")
+            let offered = articles.filter { ids.contains($0.id) }
+            use = ArticleUse(offered: offered)
+            text = offered.map(\.title).joined(separator: "\n")
         }
         let refusal = try await send(.comment(CaseMessage(text: text))) { $0.articles = use }
         return refusal == nil ? nil : .unavailable
-    }
-
-    /// The only source of the words that customers get.
-    private func sendable(_ id: String) -> ArticleRecord? {
-        state.article(id).flatMap { maySend($0) ? $0 : nil }
-    }
-
-    /// A sample article's promises are made up, so only a sample's customer gets them.
-    private func maySend(_ article: ArticleRecord) -> Bool {
-        article.isPublic && (record.isSample ? article.isAutomatic : article.isSendable)
-    }
-
-    /// Counts the answer against the hourly limits, if it is an email.
-    private func isWithinMailLimit() async throws -> Bool {
-        guard !record.isLiveChat, let uri = record.mailAddress.flatMap(ContactURI.mail) else {
-            return true
-        }
-        return try await context.allows(.article, to: uri)
     }
 
     /// Returns the refusal, or nil if the command was accepted or the case has changed meanwhile.
@@ -145,12 +120,6 @@ struct AssistantStep: Sendable {
     }
 }
 
-extension ArticleReference {
-    fileprivate init(_ article: ArticleRecord) {
-        self.init(id: article.name, title: article.title, version: article.version)
-    }
-}
-
 extension HandOverReason {
     fileprivate init(_ reason: AgentDecision.Reason) {
         switch reason {
@@ -158,11 +127,7 @@ extension HandOverReason {
         case .requested(.urgent): self = .urgent
         case .requested(.legal): self = .legal
         case .noMatch: self = .noMatch
-        case .notApproved: self = .notApproved
         case .triedTwice: self = .triedTwice
-        case .replied: self = .emailReply
-        case .undelivered: self = .undelivered
-        case .unsure: self = .unsure
         case .noQuestion: self = .other
         }
     }

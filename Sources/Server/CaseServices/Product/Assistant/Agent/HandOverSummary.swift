@@ -15,32 +15,24 @@ extension AgentConversation {
     /// The longest history that is read. Two tries need far fewer entries.
     static let entriesMax = 100
 
-    init(_ entries: [HistoryEntry], of record: CaseRecord) {
-        self.init(entries.compactMap { Line($0, of: record) }, isChat: record.isLiveChat)
-    }
+    init(_ entries: [HistoryEntry]) { self.init(entries.compactMap { Line($0) }) }
 }
 
 extension AgentConversation.Line {
-    fileprivate init?(_ entry: HistoryEntry, of record: CaseRecord) {
-        func article(_ named: ArticleReference) -> AgentConversation.Article {
-            .init(id: named.id, title: named.title)
-        }
-        func asked(_ text: String) -> Self {
-            let isIdle = ChatTitle.of(text) == nil || AgentConversation.isThanks(text)
-            return .asked(text, isSmallTalk: record.chat != nil && isIdle)
-        }
+    static func visitors(_ text: String) -> Self {
+        .asked(text, isSmallTalk: ChatTitle.of(text) == nil || AgentConversation.isThanks(text))
+    }
+
+    fileprivate init?(_ entry: HistoryEntry) {
         switch entry.event {
-        case .created(let new):
-            let text = new.firstMessage.text
-            // A chat's title, and that of an email without a subject, repeat the text.
-            let isRepeat = record.chat != nil || text.hasPrefix(new.title.dropLast())
-            self = asked(isRepeat ? text : new.title + "\n" + text)
+        case .created(let new): self = .visitors(new.firstMessage.text)
         case .commentAdded(let message, _) where entry.role == .aiAgent:
-            guard let use = message.articles else { return nil }
-            self = use.article.map { .quoted(article($0)) } ?? .offered(use.offered.map(article))
+            let use = message.articles ?? ArticleUse()
+            let articles = use.offered + (use.article.map { [$0] } ?? [])
+            self = .replied(articles.map { .init(id: $0.id, title: $0.title) })
         case .commentAdded(let message, let byThirdParty)
         where byThirdParty || entry.role == .requester:
-            self = asked(message.text)
+            self = .visitors(message.text)
         default: return nil
         }
     }
@@ -52,7 +44,7 @@ extension CaseEntry {
 
     /// The names of the facts that wait for the company's language, which a shard does not know.
     private enum SummaryFact: String {
-        case asked, offered, sent
+        case asked, offered
     }
 
     /// True for an AI agent's hand-over, unless another program made it: that writes its own summary.
@@ -66,7 +58,7 @@ extension CaseEntry {
         let count = Int(min(number, UInt64(AgentConversation.entriesMax)))
         let before = try shard.entries(of: record.id, limit: count, includeStaff: true)
             .filter { $0.number < number && !$0.isRedacted }
-        let conversation = AgentConversation(before, of: record)
+        let conversation = AgentConversation(before)
         func add(_ fact: SummaryFact, _ value: String) {
             if !value.isEmpty { interaction.append(NamedValue(fact.rawValue, value)) }
         }
@@ -76,7 +68,6 @@ extension CaseEntry {
             add(.asked, start == whole ? start : start + "…")
         }
         add(.offered, conversation.offered.map(\.title).joined(separator: "; "))
-        for article in conversation.quoted { add(.sent, article.title) }
     }
 
     /// Turns a hand-over's facts into its text, in the company's language.
@@ -86,15 +77,14 @@ extension CaseEntry {
         var lines = interaction.compactMap { fact -> String? in
             switch SummaryFact(rawValue: fact.name) {
             case .asked: t("Asked: “\(fact.value)”")
-            case .offered: t("Titles offered: \(fact.value)")
-            case .sent: t("Article sent: \(fact.value)")
+            case .offered: t("Articles offered: \(fact.value)")
             case nil: nil
             }
         }
         if interaction.allSatisfy({ $0.name == SummaryFact.asked.rawValue }) {
-            lines.append(t("No article was shown."))
+            lines.append(t("No article was offered."))
         }
-        lines.append(t("Why it was handed over: \(t.word(for: handOver))"))
+        lines.append(t("Why it was escalated: \(t.word(for: handOver))"))
         (text, interaction) = (lines.joined(separator: "\n"), [])
     }
 }

@@ -43,10 +43,6 @@ struct AssistantReportService: Sendable {
         let (state, articles) = (state, state.articles)
         var report = AssistantReport()
         report.days = request.days == 0 ? Self.daysDefault : request.days
-        let scoring: Scoring = state.settings.embeddings.isSet ? .mixed : .pieces
-        (report.scoring, report.thresholdThousandths) = (
-            scoring, state.settings.aiThreshold(for: scoring)
-        )
         report.queues = state.queues.filter(\.hasAssistant).map(\.id.rawValue)
         report.articleCount = UInt32(articles.count)
         report.publicCount = UInt32(articles.count(where: \.isPublic))
@@ -117,13 +113,12 @@ struct AssistantReportService: Sendable {
         }
     }
 
-    /// Whether today's articles answer the question. A quote that did not help counts only once
-    /// its article has changed.
+    /// Whether an article that was written or changed since the question matches it. An older one
+    /// was there to be found, and did not help.
     private func hasArticle(_ question: OpenQuestion) async throws -> Bool {
         let found = try await context.suggest(question.text, to: .staff, limit: 1, embeds: false)
-        guard found.lead >= found.threshold, let best = found.articles.first else { return false }
-        return !question.wasAnswered
-            || state.article(best.id).map { $0.changedAt.rawValue > question.atMs } == true
+        guard let best = found.articles.first else { return false }
+        return state.article(best.id).map { $0.changedAt.rawValue > question.atMs } == true
     }
 
     private func counts(days: UInt32) async throws -> AssistanceCounts {

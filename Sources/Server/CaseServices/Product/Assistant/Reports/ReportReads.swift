@@ -32,7 +32,7 @@ extension ReadOpenQuestions: ShardQuery {
             // A case without a question stays in the answer, so that the caller sees a full page.
             var question = OpenQuestion.with {
                 ($0.caseID, $0.atMs) = (record.id, record.createdAt.rawValue)
-                $0.wasAnswered = record.assistance?.quoted.isEmpty == false
+                $0.wasAnswered = record.assistance?.offered.isEmpty == false
             }
             let entries = try shard.entries(
                 of: record.id,
