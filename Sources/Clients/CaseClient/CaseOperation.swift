@@ -49,7 +49,7 @@ extension CaseOperation {
     }
 
     /// Records with a comment, question or solution the article that it quotes, and those that were
-    /// suggested for it. The reports on the AI agent and its threshold count these records.
+    /// suggested for it. The reports on the AI agent count these records.
     public func using(_ articles: ArticleUse?) -> CaseOperation {
         var wire = wire
         wire.articles = articles

@@ -59,9 +59,10 @@ def test_pages_are_accessible_and_show_local_times(node, browser, samples, pictu
     node.ctl("backup", "create", str(node.work / "backup"))
     node.ctl("article", "add", "bulb", "--title", "Change the bulb", "--question", "How do I change the bulb?", "--text", "Turn it.", "--public", "--automatic")
     node.ctl("queue", "set", "support", "--ai-agent")
-    node.ctl("requester", "add", "ann", "--address", "ann@kund.example")
+    node.ctl("widget", "add", "lamps", "--queue", "support")
+    node.ctl("settings", "set", "ai-chat-wait", "60s")
     for question in ("How do I change the bulb?", "Can I get a fixed IP address?"):
-        node.ctl("case", "create", "--message", question, token=node.ctl("token", "issue", "ann")[0]["secret"])
+        node.ctl("chat", "begin", "lamps", question)
     sam = Screen(browser, node.link("sam"), timezone_id="Asia/Tokyo", locale="en-GB")
     page = sam.page
 

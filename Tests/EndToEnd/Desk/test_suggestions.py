@@ -141,9 +141,10 @@ def test_a_chat_is_taken_over_with_a_summary_and_a_draft(node, floor, pictures):
         headers = {"Authorization": f"Bearer {token}"} if token else {}
         return urllib.request.urlopen(urllib.request.Request(f"{node.address}/chat/shop/{path}", body, headers), timeout=30).read()
 
-    visitor = json.loads(say("begin", "My invoice was charged twice. I want to talk to a person."))
+    visitor = json.loads(say("begin", "Hi"))
     case = visitor["case"]
-    until("the AI agent has handed over", lambda: node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["status"] == "escalated")
+    say("lines", "My invoice was charged twice. I want to talk to a person.", visitor["token"])
+    until("the AI agent has escalated", lambda: node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["status"] == "escalated")
     node.ctl("case", "take", case, token=floor.tokens["eva"])
 
     with ScriptedModel(says="We refund it within 5 days [1], and add <b>999</b> crowns.") as model:

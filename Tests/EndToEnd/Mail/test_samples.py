@@ -33,8 +33,8 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     # The AI agent has really answered, although its switch is off.
     assert sorted(article["public"] for article in mia("article", "list")) == [False] + 9 * [True]
     assert [mia("case", "show", case)[0]["status"] for case in (nora, omar)] == ["closed", "escalated"]
-    assert mia("article", "show", "sample-wifi-password")[0]["text"] in said(nora)
-    assert mia("article", "show", "sample-slow-speed")[0]["text"] in said(omar)
+    assert mia("article", "show", "sample-wifi-password")[0]["title"] in "".join(said(nora))
+    assert mia("article", "show", "sample-slow-speed")[0]["title"] in "".join(said(omar))
     mia("case", "take", omar)
     mia("case", "comment", omar, "Where is the router?")
 
@@ -69,8 +69,7 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     assert mia("case", "show", early)[0]["status"] == "new"
     mia("article", "change", "sample-cancel", "--text", "Our own words.", "--automatic")
     late = ask("lee")
-    until("the AI agent hands over", lambda: mia("case", "show", late)[0]["status"] == "escalated")
-    assert not any("under the router" in text for text in said(late))
+    assert not [entry for case in (early, late) for entry in mia("case", "history", case) if entry["articles"]]
     mia("samples", "remove")
     assert [article["name"] for article in mia("article", "list")] == ["sample-cancel"]
     assert set(ids("case", "list")) == {real, early, late} and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")

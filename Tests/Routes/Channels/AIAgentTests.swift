@@ -190,7 +190,8 @@ private struct Turn: Equatable {
             let (taken, left) = try await (node.beginChat(dark).id, node.beginChat(dark).id)
             for id in [taken, left] { check(try await centre.turn(id).reason, is: "") }
             for id in [taken, chat.id] { try await node.ctl("case assign-to-me \(id)", as: eva) }
-            check(try await centre.ctl("case list --owner 'AI agent'").texts("id"), is: [left])
+            let kept = try await centre.ctl("case list --owner 'AI agent' --status open")
+            check(kept.texts("id"), is: [left])
             try await node.ctl("queue set default --no-ai-agent")
             try await until("its cases go to people") {
                 try await centre.get(left)["status"] == "CASE_STATUS_ESCALATED"

@@ -64,7 +64,7 @@ import Testing
             sam.see("Version 4", in: ".versions")
             try await sam.press("Public")
             sam.see("Anybody can read it.", in: ".article-facts")
-            try await sam.press("The AI agent may send it")
+            try await sam.press("The AI agent may offer it")
             sam.see("word for word", in: ".article-facts")
             check(try await node.ctl("article show \(name)")[0]["automatic"], is: true)
             check(try await stored().text, has: "Still red")

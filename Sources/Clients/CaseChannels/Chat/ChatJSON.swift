@@ -36,14 +36,16 @@ struct ChatLineEvent: ChatEvent {
     /// The name of a member of staff. Empty if they have none, since their user name is internal.
     let name: String
     let isAI: Bool
+    /// True for a line of the built-in AI agent's, which is never the reply that the visitor waits for.
+    let isBuiltIn: Bool
     let text: String
     /// A formatted reply, as HTML that is safe to embed. Otherwise empty.
     let html: String
     let files: [File]
     /// The article that an AI agent quotes. `html` is its text.
     var article: ChatArticle?
-    /// The titles that an AI agent offers. The visitor chooses one by sending it as a line.
-    var titles: [String] = []
+    /// The articles that an AI agent offers. They open in the frame.
+    var offered: [ChatArticle] = []
 
     /// Nil for an entry that is no message.
     init?(_ entry: CaseEntry) {
@@ -53,10 +55,11 @@ struct ChatLineEvent: ChatEvent {
         (number, version, at, text) = (entry.number, entry.version, entry.atMs, entry.text)
         mine = entry.role == .requester || entry.kind == .created
         isAI = entry.role == .aiAgent
-        name = mine || entry.actor == PrincipalID.assistant.rawValue ? "" : entry.actorName
+        isBuiltIn = entry.actor == PrincipalID.assistant.rawValue
+        name = mine || isBuiltIn ? "" : entry.actorName
         if isAI, !entry.isRedacted, let use = entry.articles {
             article = use.article.map { ChatArticle(id: $0.id, title: $0.title) }
-            titles = use.offered.map(\.title)
+            offered = use.offered.map { ChatArticle(id: $0.id, title: $0.title) }
         }
         html = mine ? "" : article == nil ? entry.html : ChatArticle.html(of: text)
         files = entry.attachments.map {

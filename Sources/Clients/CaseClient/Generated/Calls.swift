@@ -1174,8 +1174,8 @@ extension CaseClient {
     public struct AssistantReports: Sendable {
         let client: CaseClient
 
-        /// Returns what AI agents have answered, resolved and handed over, and how agents have used the
-        /// suggestions. For supervisors, reviewers and admins.
+        /// Returns what AI agents have offered, resolved and escalated, and which articles agents have
+        /// sent. For supervisors, reviewers and admins.
         /// - Parameters:
         ///   - days: The number of days, at most 366. 0 selects 30.
         ///   - options: The deadline and token of this call.

@@ -7,7 +7,6 @@ struct AIAgentFrame {
     enum Tab: String, CaseIterable {
         case overview = "/ai-agent"
         case questions = "/ai-agent/questions"
-        case threshold = "/ai-agent/threshold"
     }
 
     /// The periods to choose from, in days.
@@ -64,7 +63,6 @@ struct AIAgentFrame {
         switch tab {
         case .overview: t("Overview")
         case .questions: t("Unanswered questions")
-        case .threshold: t("Threshold")
         }
     }
 

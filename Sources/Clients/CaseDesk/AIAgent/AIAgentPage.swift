@@ -3,7 +3,7 @@ import CaseLabels
 import Translations
 import WebPages
 
-/// Shows whether the AI agent works, and what it has answered, resolved and handed over.
+/// Shows whether the AI agent works, and what it has offered, resolved and escalated.
 struct AIAgentPage {
     let frame: AIAgentFrame
     let report: AssistantReport
@@ -22,13 +22,13 @@ struct AIAgentPage {
         if report.automaticCount == 0 {
             let text =
                 report.articleCount == 0
-                ? t("There are no articles yet. The AI agent only quotes articles.")
+                ? t("There are no articles yet. The AI agent only offers articles.")
                 : report.sampleCount > 0
                     ? t(
-                        "Real customers never get a sample article. Write your own, make it public, and let the AI agent send it."
+                        "Real customers never get a sample article. Write your own, make it public, and let the AI agent offer it."
                     )
                     : t(
-                        "No article may be sent automatically yet. Allow that for a public article."
+                        "The AI agent may not offer any article yet. Allow that for a public article."
                     )
             missing.append("<li>\(text) \(link(ArticleFrame.home, t("Open the articles")))</li>")
         }
@@ -49,7 +49,7 @@ struct AIAgentPage {
         return """
             <section class="ai-state on"><h2>\(Icon.check.html())\(t("The AI agent is on"))</h2>\
             <p>\(t("Queues: \(names.joined(separator: ", "))"))</p>\
-            <p>\(t("Articles that it may send: \(sendable) of \(count)"))</p></section>
+            <p>\(t("Articles that it may offer: \(sendable) of \(count)"))</p></section>
             """
     }
 
@@ -64,10 +64,11 @@ struct AIAgentPage {
         return """
             <dl class="figures"><div><dt>\(t("Cases"))</dt><dd>\(report.handled)</dd>\
             <dd class="soft">\(t("With it now: \(report.working)"))</dd></div>\
-            \(metric(t("Answered with an article"), report.answered, .answered))\
+            \(metric(t("Articles offered"), report.answered, .answered))\
             \(metric(t("Resolved", context: "cases"), report.resolved, .resolved))\
-            \(metric(t("Handed over"), report.handedOver, .handedOver))</dl>
-            <p class="soft">\(t("A case counts as resolved only if the customer said that the answer helped.")) \
+            \(metric(t("Escalated", context: "cases"), report.handedOver, .handedOver))</dl>
+            <p class="soft">\(t("A case counts as resolved only if the customer said that an article helped.")) \
+            \(report.acknowledged == 0 ? "" : t("Left with your agents after articles in the acknowledgement: \(report.acknowledged).")) \
             \(report.ended == 0 ? "" : t("Closed by the customer without that: \(report.ended)."))</p>
             """
     }
@@ -88,13 +89,13 @@ struct AIAgentPage {
             ]
         }
         return Table(
-            label: t("Why it handed over"),
+            label: t("Why it escalated"),
             columns: [
                 .init(title: t("Reason")), .init(title: t("Cases"), isNumber: true),
                 .init(title: t("Share")),
             ],
             rows: rows,
-            empty: t("It has handed over no case in this period.")
+            empty: t("It has escalated no case in this period.")
         )
     }
 
@@ -111,7 +112,7 @@ struct AIAgentPage {
             columns: [.init(title: t("Article"))]
                 + ArticleCounts.titles(t).map { .init(title: $0, isNumber: true) },
             rows: rows,
-            empty: t("No article has been sent in this period.")
+            empty: t("No article has been offered or sent in this period.")
         )
     }
 }
@@ -120,7 +121,8 @@ extension ArticleCounts {
     /// The titles of `numbers`, in the same order.
     static func titles(_ t: Language) -> [String] {
         [
-            t("Quoted by the AI agent"), t("Resolved", context: "cases"), t("Handed over"),
+            t("Offered by the AI agent"), t("Resolved", context: "cases"),
+            t("Escalated", context: "cases"),
             t("Sent by agents"),
         ]
     }

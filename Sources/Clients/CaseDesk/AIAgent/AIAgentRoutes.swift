@@ -4,7 +4,7 @@ import Hummingbird
 import WebPages
 
 extension Area {
-    /// The AI agent's state and results, the unanswered questions, and the threshold.
+    /// The AI agent's state and results, and the unanswered questions.
     static let aiAgent = Area(loads: ["Dashboard", "AIAgent"], routes: DeskRoutes.addAIAgent)
 }
 
@@ -38,17 +38,6 @@ extension DeskRoutes {
             )
             return html(page.html)
         }
-        reportPage(router, "ai-agent/threshold") { frame, options, request in
-            let report = try await reports.assistantReport(days: frame.days, options: options)
-            let isSaved = !request.parameter("saved").isEmpty
-            return html(
-                ThresholdPage(frame: frame, report: report, key: client.makeKey(), isSaved: isSaved)
-                    .html
-            )
-        }
-        staffForm(router, "ai-agent/threshold") { session, request, _, values in
-            try await setThreshold(AIAgentFrame(session, days: request.parameter("days")), values)
-        }
     }
 
     private func reportPage(
@@ -61,29 +50,6 @@ extension DeskRoutes {
             let frame = AIAgentFrame(session, days: request.parameter("days"))
             return try await body(frame, CaseCallOptions(token: session.token), request)
         }
-    }
-
-    private func setThreshold(_ frame: AIAgentFrame, _ values: FormValues) async throws -> Response
-    {
-        let (t, options) = (frame.t, CaseCallOptions(token: frame.session.token))
-        var form = Form(t, values)
-        // The form names its way of scoring, which may have changed since the page was made.
-        let setting = form["scoring"] == "\(Scoring.mixed)" ? "ai-threshold-mixed" : "ai-threshold"
-        let value = form.required("threshold").replacing(",", with: ".")
-        if form.isValid {
-            do throws(CaseClientError) {
-                _ = try await client.cluster.setSetting(setting, to: value, options: options)
-                return .redirect(
-                    to: "\(AIAgentFrame.Tab.threshold.rawValue)?days=\(frame.days)&saved=1"
-                )
-            } catch {
-                guard Self.status(of: error) == .badRequest else { throw error }
-                form.reject("threshold", t("Enter a number from 0 to 1, such as 0.20."))
-            }
-        }
-        let report = try await reports.assistantReport(days: frame.days, options: options)
-        let page = ThresholdPage(frame: frame, report: report, key: client.makeKey(), refused: form)
-        return html(page.html, status: .badRequest)
     }
 }
 

@@ -52,9 +52,9 @@ struct AssistedCasesPage {
 
     private var title: String {
         switch selection.kind {
-        case .answered: t("Answered with an article")
+        case .answered: t("Articles offered")
         case .resolved: t("Resolved by the AI agent")
-        case .handedOver: t("Handed over")
+        case .handedOver: t("Escalated", context: "cases")
         case .inserted: t("Sent by agents")
         }
     }

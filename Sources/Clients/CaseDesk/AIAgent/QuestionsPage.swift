@@ -17,7 +17,7 @@ struct QuestionsPage {
             : #"<ul class="open-questions">\#(groups)</ul>"#
         let limit: HTML = #"<p class="soft">\#(t("Only the newest cases are shown."))</p>"#
         let about = t(
-            "The AI agent or an agent found no article for these questions. A question leaves the list once an article matches it clearly."
+            "The AI agent or an agent found no article for these questions. A question leaves the list once a new or changed article matches it."
         )
         return frame.page(
             .questions,

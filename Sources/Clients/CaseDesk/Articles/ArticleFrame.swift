@@ -37,7 +37,7 @@ struct ArticleFrame {
             <h1>\(t("Answer a question once"))</h1><ol>\
             <li>\(t("Write down an answer that you often give. The desk suggests it when a customer asks something similar."))</li>\
             <li>\(t("Make it public, and customers find it in the help center, the web form and the chat."))</li>\
-            <li>\(t("Allow the AI agent to send it, and it answers with exactly your words."))</li></ol>\(write)\
+            <li>\(t("Allow the AI agent to offer it, in chats and in acknowledgements."))</li></ol>\(write)\
             <p class="soft">\(t.markup("To bring in Markdown files, use \(command)."))</p>
             """
             : """
@@ -107,7 +107,7 @@ struct ArticleFrame {
         ].filter { !$0.isEmpty }.map { "<span>\($0)</span>" as HTML }
         let icon: HTML? =
             article.isAutomatic
-            ? Icon.program.html(t("The AI agent may send it"))
+            ? Icon.program.html(t("The AI agent may offer it"))
             : article.isPublic ? nil : Icon.lock.html()
         return """
             <li><a href="\(address)"\(mark)>\(icon)<b class="cut" translate="no">\(article.title)</b><small class="cut">\(facts)</small></a></li>

@@ -120,7 +120,7 @@ struct ArticlePage {
             : "<small>\(t("Supervisors and admins publish articles, and change the public ones."))</small>"
         return """
             <section><h2>\(t("Audience"))</h2>\(toggle("public", t("Public"), isOn: article.isPublic))<small>\(forPublic)</small>\
-            \(toggle("automatic", t("The AI agent may send it"), isOn: article.isAutomatic, isPossible: maySend))\
+            \(toggle("automatic", t("The AI agent may offer it"), isOn: article.isAutomatic, isPossible: maySend))\
             <small>\(forAutomatic)</small>\(limit)</section>
             """
     }

@@ -36,7 +36,7 @@ struct EventLine {
         case (.created, _) where entry.isByStaff && entry.text.isEmpty:
             t.markup("Created by \(actor)")
         case (.comment, _) where entry.role == .intake && entry.from.isEmpty:
-            t.markup("Acknowledgement sent to the customer")
+            acknowledgement
         case (.comment, _) where isAutomatic && entry.text.isEmpty:
             t.markup("Reminder sent to the customer")
         case (.status, "status"): statusChange
@@ -106,6 +106,8 @@ struct EventLine {
         case .takeBack: t.markup("Taken back by \(actor)")
         case .resume:
             isAutomatic ? t.markup("Resumed automatically") : t.markup("Resumed by \(actor)")
+        case .noAnswer where entry.to == CaseStatus.new.label:
+            t.markup("Returned to the queue because its owner is unavailable")
         case .noAnswer where entry.to != CaseStatus.escalated.label:
             t.markup("Resumed because no reply came")
         case .proposeSolution: t.markup("Resolved by \(actor)")
@@ -128,12 +130,21 @@ struct EventLine {
         }
     }
 
+    private var acknowledgement: HTML {
+        let titles = (entry.articles?.offered ?? []).map { "“\($0.title)”" }.joined(separator: ", ")
+        return titles.isEmpty
+            ? t.markup("Acknowledgement sent to the customer")
+            : t.markup("Acknowledgement sent to the customer, offering \(titles)")
+    }
+
     private var escalation: HTML {
         if isAutomatic, entry.handOver == .late {
             return t.markup("Escalated because the AI agent did not answer in time")
         }
-        if isAutomatic { return t.markup("Escalated because no reply came") }
-        if entry.role == .requester { return t.markup("Escalated automatically") }
+        if isAutomatic, entry.handOver == .silence {
+            return t.markup("Escalated because no reply came")
+        }
+        if isAutomatic || entry.role == .requester { return t.markup("Escalated automatically") }
         let parts = entry.to.split(separator: ":", maxSplits: 1).map(String.init)
         guard parts.count == 2 else { return t.markup("Escalated to a supervisor by \(actor)") }
         let target =

@@ -43,7 +43,7 @@ struct HandOverCard {
         let sentence = EventLine(log: log, entry: event, transition: nil).html
         let reason = escalation.handOver.map { "<b>\(t.word(for: $0))</b> · " as HTML }
         return """
-            <li class="entry note handover"\(mark)>\(Icon.escalated.html())<header><b>\(t("Hand-over summary"))</b>\
+            <li class="entry note handover"\(mark)>\(Icon.escalated.html())<header><b>\(t("Escalation summary"))</b>\
             \(Frame.time(summary.atMs))<span>\(t("Internal note"))</span>\(log.origin)</header>\
             <small>\(reason)\(sentence)</small>\(MessageBody(t: t, caseID: log.record.id, entry: summary).html)</li>
             """

@@ -45,10 +45,12 @@ struct MessageBody {
             #"<p class="text">\#(highlighted ?? Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
     }
 
-    /// An AI agent's message as the customer reads it: a quoted article, or titles to choose from.
+    /// An AI agent's message or an acknowledgement as the customer reads it: with the article that
+    /// it quotes, or those that it offers.
     private var articles: HTML? {
-        guard entry.role == .aiAgent, let use = entry.articles,
-            entry.isByBuiltInAIAgent || entry.fact("channel") != "email"
+        let isAcknowledgement = entry.role == .intake
+        guard let use = entry.articles,
+            isAcknowledgement || entry.role == .aiAgent && entry.fact("channel") != "email"
         else { return nil }
         if let article = use.article {
             let title: HTML? =
@@ -58,9 +60,13 @@ struct MessageBody {
             let text = Markdown(entry.text).html(topHeading: 3, opensNewTab: true)
             return "\(title)\(HTML(stringLiteral: text))"
         }
-        let titles = use.offered.map { article -> HTML in #"<li dir="auto">\#(article.title)</li>"#
+        let titles = use.offered.map { article -> HTML in
+            #"<li dir="auto"><a href="\#(HelpLink.path(of: article.id))" target="_blank">\#(article.title)</a></li>"#
         }
-        return titles.isEmpty ? nil : "<p>\(t("These articles may help"))</p><ul>\(titles)</ul>"
+        guard !titles.isEmpty else { return nil }
+        let words: HTML? =
+            isAcknowledgement ? #"<p class="text">\#(Self.blocks(of: entry.text))</p>"# : nil
+        return "\(words)<p>\(t("These articles may help"))</p><ul>\(titles)</ul>"
     }
 
     /// Renders a long text as several blocks, which end at line breaks where there are any. A browser

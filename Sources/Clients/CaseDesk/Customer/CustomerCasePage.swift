@@ -163,7 +163,12 @@ struct CustomerCasePage: Component {
     }
 
     private var question: HTML? {
-        guard record.actions.contains("accept-solution") else { return nil }
+        // After an AI agent's offer there is nothing to reject, and a person's reply supersedes it.
+        let mayReject = record.actions.contains("reject-solution")
+        guard record.actions.contains("accept-solution"), mayReject || record.firstResponseAtMs == 0
+        else { return nil }
+        let reject: HTML =
+            #"<button formaction="/cases/\#(record.id)/reject-solution">\#(t("No, I still need help"))</button>"#
         let closes: HTML? =
             record.status == .resolved && record.dueAtMs > 0
             ? "<small>\(t.markup("If we do not hear from you, the case closes by itself: \(Frame.time(record.dueAtMs))"))</small>"
@@ -171,7 +176,7 @@ struct CustomerCasePage: Component {
         return """
             <section class="ask-you"><h2>\(t("Did this solve your problem?"))</h2><div class="pairs">\
             <button formaction="/cases/\(record.id)/accept-solution">\(Icon.check.html())\(t("Yes, this solved it"))</button>\
-            <button formaction="/cases/\(record.id)/reject-solution">\(t("No, I still need help"))</button></div>\(closes)</section>
+            \(mayReject ? reject : nil)</div>\(closes)</section>
             """
     }
 

@@ -38,7 +38,7 @@ struct CaseRow {
         let isBack = isOurs && record.status == .open && record.stage == .toAnswer
         let isRejected = isBack && record.isRejected
         // The AI agent's message is no first response, so a person who takes over has yet to answer.
-        let hasBounced = isBack && last.from != PrincipalID.assistant.rawValue
+        let hasBounced = isBack && record.firstResponseAtMs > 0
         let bounced: HTML = #"<span class="late">\#(t("Not delivered"))</span> · "#
         let text: HTML =
             if let spam = record.spam {

@@ -4,14 +4,14 @@ import WebPages
 /// The composer's two fields from which a reply's record of articles is made. Both hold words with
 /// spaces between them, which `suggestions.js` copies from the markup.
 ///
-/// - `suggested`: `SCORING LEAD ID…`, the suggestions when the reply is sent.
+/// - `suggested`: `SCORING ID…`, the suggestions when the reply is sent.
 /// - `article`: `ID VERSION`, and then the suggestions when that article was inserted. In a chat,
 ///   later lines change them.
 enum ArticleFields {
     private static let suggestedMax = 3
 
     static func words(for found: Suggestions) -> String {
-        ([found.scoring?.label ?? "", "\(found.lead)"] + found.articles.map(\.id))
+        ([found.scoring?.label ?? ""] + found.articles.map(\.id))
             .joined(separator: " ")
     }
 
@@ -19,7 +19,7 @@ enum ArticleFields {
 
     /// Returns nil if the form has neither field. The cluster checks the values.
     static func use(in form: FormValues) -> ArticleUse? {
-        var use = ArticleUse(offered: [], suggested: [], leadThousandths: 0)
+        var use = ArticleUse()
         var words = split(form["article"])
         if words.count >= 2, let version = UInt64(words[1]) {
             use.article = ArticleReference(id: words[0], title: "", version: version)
@@ -27,14 +27,14 @@ enum ArticleFields {
         } else {
             words = split(form["suggested"])
         }
-        if words.count >= 2, let scoring = Scoring(label: words[0]), let lead = UInt32(words[1]) {
-            (use.scoring, use.leadThousandths) = (scoring, lead)
-            use.suggested = Array(words.dropFirst(2).prefix(suggestedMax))
+        if let scoring = words.first.flatMap({ Scoring(label: $0) }) {
+            use.scoring = scoring
+            use.suggested = Array(words.dropFirst().prefix(suggestedMax))
         }
         return use.article == nil && use.scoring == nil ? nil : use
     }
 
     private static func split(_ text: String) -> [String] {
-        text.split(separator: " ", maxSplits: 4 + suggestedMax).map(String.init)
+        text.split(separator: " ", maxSplits: 3 + suggestedMax).map(String.init)
     }
 }

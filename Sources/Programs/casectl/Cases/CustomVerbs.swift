@@ -55,7 +55,7 @@ struct CommentVerb: CaseVerb {
         }
         let quote = ArticleQuote(try await session.client.cluster.settings()).text(of: article)
         let own = try text.read()
-        var use = ArticleUse(offered: [], suggested: [], leadThousandths: 0)
+        var use = ArticleUse()
         use.article = ArticleReference(id: name, title: "", version: article.version)
         return operation(own.isEmpty ? quote : "\(own)\n\n\(quote)").using(use)
     }

@@ -29,12 +29,16 @@ extension CaseEntry {
         }
         let writer = linkSentTo.isEmpty ? actor : "by the link sent to \(linkSentTo)"
         let named =
-            handOver != nil ? "hand-over" : interaction.first { $0.name == "from" }?.value ?? writer
+            handOver != nil
+            ? "escalation" : interaction.first { $0.name == "from" }?.value ?? writer
         let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")
         let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
         var text = "\n\(Times.text(atMs))  \(sender)\(mark)\(fate)\n"
         for line in self.text.split(separator: "\n", omittingEmptySubsequences: false) {
             text += line.isEmpty ? "\n" : "    \(line)\n"
+        }
+        if let offered = articles?.offered, !offered.isEmpty {
+            text += "    [articles: \(offered.map(\.id).joined(separator: ", "))]\n"
         }
         if !attachments.isEmpty {
             text += "    [\(attachments.map(\.fileName).joined(separator: ", "))]\n"

@@ -298,8 +298,17 @@ extension ArticleUse: JSONConvertible {
             "article": article,
             "offered": offered,
             "suggested": suggested,
-            "lead_thousandths": leadThousandths,
             "scoring": scoring.label
+        ]
+    }
+}
+
+extension PublicArticle: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": id,
+            "title": title,
+            "text": text
         ]
     }
 }
@@ -418,12 +427,9 @@ extension AssistantReport: JSONConvertible {
             "handed_over": handedOver,
             "ended": ended,
             "working": working,
+            "acknowledged": acknowledged,
             "hand_overs": handOvers,
             "articles": articles,
-            "choices": choices,
-            "thresholds": thresholds,
-            "scoring": scoring.label,
-            "threshold_thousandths": thresholdThousandths,
             "queues": queues,
             "article_count": articleCount,
             "public_count": publicCount,
@@ -450,17 +456,6 @@ extension ArticleCounts: JSONConvertible {
             "resolved": resolved,
             "handed_over": handedOver,
             "inserted": inserted
-        ]
-    }
-}
-
-extension ThresholdEffect: JSONConvertible {
-    var json: JSONValue {
-        [
-            "threshold_thousandths": thresholdThousandths,
-            "answered": answered,
-            "right": right,
-            "another": another
         ]
     }
 }

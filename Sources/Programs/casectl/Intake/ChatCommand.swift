@@ -13,8 +13,10 @@ struct ChatCommand: AsyncParsableCommand {
               casectl chat begin shop "My parcel is late" --name Ann --to ann.token
               casectl chat send "The number is 4711" --token-file ann.token
               casectl chat show --token-file ann.token
+              casectl chat read delivery-times
+              casectl chat helped --token-file ann.token
             """,
-        subcommands: [Begin.self, Send.self, Show.self]
+        subcommands: [Begin.self, Send.self, Show.self, Read.self, Helped.self, Person.self]
     )
 
     struct Begin: SessionCommand, TextCommand {
@@ -124,6 +126,53 @@ struct ChatCommand: AsyncParsableCommand {
                 try session.show(entry.json, shown.conversation)
             }
             try await session.client.cases.markSeen(CaseID(checking: id), through: last)
+        }
+    }
+
+    struct Read: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "read",
+            abstract: "Open an article that the AI agent has offered. Needs no token."
+        )
+
+        @Argument(help: "The article's ID, as \"chat show\" lists it.") var article: String
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            guard let found = try await session.client.help.read(article).articles.first else {
+                throw Failure(.notFound, "there is no public article \(article)")
+            }
+            let text = printable("\(found.title)\n\n\(found.text)\n", keepLines: true)
+            try session.show(found.json, text)
+        }
+    }
+
+    struct Helped: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "helped",
+            abstract: "Press \"That helped\" after the AI agent's articles. It closes the case."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let id = try CaseID(checking: await session.visitorsCase())
+            let receipt = try await session.client.cases.execute(.acceptSolution, on: id)
+            try session.show(receipt.json, "The case is closed.\n")
+        }
+    }
+
+    struct Person: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "person",
+            abstract: "Press \"Talk to a person\". The AI agent escalates the chat."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            _ = try await session.visitorsCase()
+            try session.show(try await session.client.visitors.send("Talk to a person"))
         }
     }
 }

@@ -8,7 +8,7 @@ struct ArticleCommand: AsyncParsableCommand {
         abstract: "The knowledge base: write, publish, import and export articles.",
         discussion: """
             A new article is internal. Only supervisors and admins make one public, change a \
-            public one, or let the AI agent send it.
+            public one, or let the AI agent offer it.
 
             EXAMPLES
               casectl article add returns --title "Returning a lamp" --text - < returns.md
@@ -35,7 +35,7 @@ struct ArticleCommand: AsyncParsableCommand {
         @Flag(
             name: .customLong("automatic"),
             inversion: .prefixedNo,
-            help: "Let the AI agent send the article by itself. It must be public and have a text."
+            help: "Let the AI agent offer the article. It must be public and have a text."
         )
         var isAutomatic: Bool?
 

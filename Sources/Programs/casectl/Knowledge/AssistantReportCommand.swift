@@ -5,11 +5,10 @@ import CaseLabels
 struct AssistantReportCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
-        abstract: "Show what the AI agent has answered, resolved and handed over.",
+        abstract: "Show what the AI agent has offered, resolved and escalated.",
         discussion: """
-            It covers the cases that were created in the last days, in UTC. The last table shows what \
-            each threshold would have answered where agents replied: an answer is right if the agent \
-            sent that same article. Needs a supervisor's, a reviewer's or an admin's token.
+            It covers the cases that were created in the last days, in UTC. Needs a supervisor's, a \
+            reviewer's or an admin's token.
 
             EXAMPLES
               casectl assistant report
@@ -24,18 +23,17 @@ struct AssistantReportCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         let report = try await session.client.assistantReports.assistantReport(days: days)
-        var reasons = Table("HANDED OVER", "REASON")
+        var reasons = Table("ESCALATED", "REASON")
         for line in report.handOvers {
             reasons.add("\(line.count)", session.t.word(for: line.reason))
         }
-        var articles = Table("ARTICLE", "QUOTED", "RESOLVED", "HANDED OVER", "SENT BY AGENTS")
+        var articles = Table("ARTICLE", "OFFERED", "RESOLVED", "ESCALATED", "SENT BY AGENTS")
         for article in report.articles {
             let counts = [article.answered, article.resolved, article.handedOver, article.inserted]
             articles.add([article.id] + counts.map { "\($0)" })
         }
         let tables = [
             (reasons, !report.handOvers.isEmpty), (articles, !report.articles.isEmpty),
-            (report.thresholdTable, report.choices > 0),
         ].filter(\.1).map(\.0.text)
         try session.show(report.json, ([report.summary] + tables).joined(separator: "\n"))
     }
@@ -45,27 +43,12 @@ extension AssistantReport {
     fileprivate var summary: String {
         """
         queues: \(queues.isEmpty ? "none; see casectl queue set NAME --ai-agent" : queues.joined(separator: ", "))
-        articles: \(articleCount), of which \(publicCount) public and \(automaticCount) that it may send
-        cases in the last \(days) days: \(handled), of which \(answered) answered with an article
-        \(resolved) resolved, \(handedOver) handed over, \(ended) closed by the customer, \(working) with it now
+        articles: \(articleCount), of which \(publicCount) public and \(automaticCount) that it may offer
+        cases in the last \(days) days: \(handled), of which \(answered) were offered articles
+        \(resolved) resolved, \(handedOver) escalated, \(ended) closed by the customer, \(working) with it now
+        \(acknowledged) left with your agents after articles in the acknowledgement
 
         """
-    }
-
-    fileprivate var thresholdTable: Table {
-        func share(_ part: UInt64, of whole: UInt64) -> String {
-            whole == 0 ? "" : "\(part) (\(part * 100 / whole) %)"
-        }
-        var table = Table("THRESHOLD", "WOULD HAVE ANSWERED", "RIGHT", "")
-        for effect in thresholds {
-            table.add(
-                "\(Double(effect.thresholdThousandths) / 1_000)",
-                share(effect.answered, of: choices),
-                share(effect.right, of: effect.answered),
-                effect.thresholdThousandths == thresholdThousandths ? "in use" : ""
-            )
-        }
-        return table
     }
 }
 

@@ -32,6 +32,8 @@ import Translations
         #expect(row().contains(">eva: Done &#60;i&#62;. See our terms</p>"))
         #expect(!row().contains("unread") && row().contains("1970-01-02"))
         record.stage = .toAnswer
+        #expect(!row().contains("Not delivered"), "only an AI agent has written")
+        record.firstResponseAtMs = 1_000
         #expect(row().contains("Not delivered") && row().contains("unread"))
         record.isRejected = true
         #expect(row().contains("Solution rejected by Ann") && row().contains("unread"))

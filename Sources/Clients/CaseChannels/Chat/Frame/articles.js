@@ -6,24 +6,25 @@ import { appendArticle, drawChoice, find, texts } from "./thread.js";
 // A question is looked up once the typing has paused this long.
 const pauseMs = 500;
 const questionLengthMin = 4, questionLengthMax = 1000;
-const list = find("#suggestions"), shownIds = new Set();
+const list = find("#suggestions"), shown = new Map();
 let asked = "", timer, found = [];
 
 function draw() {
-  const articles = found.filter(({ id }) => !shownIds.has(id)), key = articles.map(({ id }) => id).join();
+  const articles = found.filter(({ id }) => !shown.has(id)), key = articles.map(({ id }) => id).join();
   list.hidden = !key;
   // The same titles stay in place, so that a click or the focus is not lost.
   if (key === list.dataset.key) return;
   list.dataset.key = key;
-  list.lastChild.replaceChildren(...articles.map(({ id, title }) => drawChoice(title, () => read(id))));
+  list.lastChild.replaceChildren(...articles.map(({ id, title }) => drawChoice(title, () => openArticle(id))));
 }
 
-async function read(id) {
+// Shows an article in the conversation, or returns to it if it is there already.
+export async function openArticle(id) {
+  if (shown.has(id)) return shown.get(id).focus();
   const { article } = await post("article", "", { id });
   complain(article ? "" : texts.noArticle);
-  if (!article || shownIds.has(id)) return;
-  shownIds.add(id);
-  appendArticle(article);
+  if (!article || shown.has(id)) return;
+  shown.set(id, appendArticle(article));
   draw();
 }
 

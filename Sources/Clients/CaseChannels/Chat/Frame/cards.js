@@ -28,7 +28,7 @@ let shown = {};
 // `state` is the stream's latest, if any.
 export function showCards(now = shown) {
   if (now.state !== shown.state) answered.clear();
-  const { hasChat, state, isSigned, hasReply, isWithAI, hasQuote } = shown = now, may = action => Boolean(state?.actions.includes(action));
+  const { hasChat, state, isSigned, hasReply, isWithAI, hasOffer } = shown = now, may = action => Boolean(state?.actions.includes(action));
   // A suspended chat has no state until it is restored.
   const chat = read("chat"), canAddAddress = chat?.suspended ? !chat.hasAddress : may("comment") && !state.hasAddress;
   const lacksAddress = hasChat ? canAddAddress && !answered.has(contact) : !isSigned;
@@ -37,7 +37,8 @@ export function showCards(now = shown) {
   find("#by-email").hidden = !lacksAddress;
   for (const [card, isShown] of [
     [contact, lacksAddress && (wantsContact ?? asks)], [rating, may("submit-survey")],
-    [question, may("accept-solution") && !isWithAI], [helped, may("accept-solution") && isWithAI && hasQuote],
+    // A visitor who reads an article for minutes can still say that it helped, until a person replies.
+    [question, may("reject-solution") && !isWithAI], [helped, may("accept-solution") && hasOffer && !hasReply],
   ]) {
     const hides = !isShown || answered.has(card);
     if (hides && card.contains(document.activeElement)) box.focus();

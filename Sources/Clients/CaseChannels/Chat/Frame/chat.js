@@ -1,12 +1,12 @@
 // One visitor's chat: joins the outbox, the stream and the page.
-import { suggest } from "./articles.js";
+import { openArticle, suggest } from "./articles.js";
 import { contactDetails, rejectAddress, showCards } from "./cards.js";
 import { box, complain, giveBack, startComposer } from "./composer.js";
 import { Outbox, unsent } from "./outbox.js";
 import { insist } from "./requests.js";
 import { outlivesPage, read, write } from "./storage.js";
 import { Stream } from "./stream.js";
-import { find, appendLine, appendNote, endChoices, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
+import { find, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
 
 // A confirmed line that the stream has not brought within this time shows that its connection is dead.
 const echoMsMax = 5000;
@@ -46,8 +46,8 @@ export class Chat {
     Object.assign(this, { identity, report, ring });
     startComposer(line => this.#write(line));
     box.addEventListener("input", () => read("chat") || this.#show());
-    find("#person").onclick = ({ target }) => this.#choose(target);
-    find("#log").onclick = ({ target }) => target.matches(".choices button") && this.#choose(target);
+    find("#person").onclick = ({ target }) => this.#askForPerson(target);
+    find("#log").onclick = ({ target }) => target.matches(".choices button") && openArticle(target.value);
     addEventListener("storage", () => { this.#show(); this.#outbox.send(); });
     document.addEventListener("visibilitychange", () => this.#show());
     this.#show();
@@ -70,11 +70,9 @@ export class Chat {
     return true;
   }
 
-  // A button's words are sent as an ordinary line, which the AI agent understands and staff can read.
-  #choose(button) {
-    if (!this.#write({ text: button.textContent, files: [] })) return;
-    endChoices(button.textContent);
-    focusComposer();
+  // The button's words are sent as an ordinary line, which the AI agent understands and staff can read.
+  #askForPerson(button) {
+    if (this.#write({ text: button.textContent, files: [] })) focusComposer();
   }
 
   // The outbox calls the next six.
@@ -151,7 +149,7 @@ export class Chat {
       return this.#setTyping(true);
     }
     if (event.type === "line") {
-      if ((event.article || event.titles.length) && !this.#lines.some(line => line.isAI)) appendNote(texts.aiNotice);
+      if (event.isBuiltIn && !this.#lines.some(line => line.isAI)) appendNote(texts.aiNotice);
       this.#lines.push(event);
       appendLine(event, this.#stream.chat.token);
       // A chat that begins with the AI agent rings after the last line that the two have exchanged.
@@ -210,7 +208,7 @@ export class Chat {
   #showHelp(hasChat, lines) {
     const state = this.#state, isLive = Boolean(state) && !state.hasEnded, last = lines.at(-1), person = find("#person");
     const isReply = line => line.mine === false, hasAILine = lines.some(line => line.isAI);
-    const hasReply = lines.some(line => isReply(line) && !line.article && !line.titles.length);
+    const hasReply = lines.some(line => isReply(line) && !line.isBuiltIn);
     const isSuspended = Boolean(read("chat")?.suspended), address = this.#confirmed[0]?.address;
     const isWithAI = state ? state.isWithAI : Boolean(texts.aiAgent) && !hasReply && !isSuspended;
     const isHandedOver = isLive && !isWithAI && !hasReply && Boolean(texts.aiAgent || hasAILine);
@@ -221,9 +219,8 @@ export class Chat {
     find("#number").textContent = state?.caseNumber ?? "";
     document.body.classList.toggle("with-ai", isWithAI);
     document.body.classList.toggle("unstaffed", isSuspended || (isHandedOver && !isRinging));
-    if (state && !state.isWithAI) endChoices();
     person.hidden = !isWithAI || last?.text === person.textContent;
-    showCards({ hasChat, state, isSigned: Boolean(this.identity), hasReply, isWithAI, hasQuote: lines.some(line => line.article) });
+    showCards({ hasChat, state, isSigned: Boolean(this.identity), hasReply, isWithAI, hasOffer: lines.some(line => line.offered?.length) });
     const waits = !texts.aiAgent && !state?.hasEnded && !lines.some(isReply);
     suggest(!hasChat && !lines.length ? box.value : waits ? lines.slice(0, 3).map(line => line.text).join("\n") : "");
   }

@@ -84,11 +84,6 @@ function drawArticle({ title, path }, html) {
 
 export const drawChoice = (title, onclick) => Object.assign(document.createElement("button"), { textContent: title, dir: "auto", onclick });
 
-// Disables the offered title that has been chosen, or without one all of them.
-export function endChoices(title) {
-  for (const button of log.querySelectorAll(".choices button:enabled")) button.disabled = !title || button.textContent === title;
-}
-
 function draw(line, token) {
   const item = copyOf("line"), bubble = item.querySelector(".bubble"), name = line.mine ? texts.you : line.name || texts.company;
   item.classList.add(line.mine ? "mine" : "theirs");
@@ -98,10 +93,10 @@ function draw(line, token) {
   // The node has sanitized the HTML, and the frame's policy runs no script in it.
   if (line.article) bubble.append(drawArticle(line.article, line.html));
   else if (line.html) bubble.innerHTML = line.html;
-  else writeText(bubble, line.titles?.length ? texts.offer : line.text);
-  if (line.titles?.length) {
+  else writeText(bubble, line.offered?.length ? texts.offer : line.text);
+  if (line.offered?.length) {
     item.append(Object.assign(document.createElement("div"), { className: "choices" }));
-    item.lastChild.append(...line.titles.map(title => drawChoice(title)));
+    item.lastChild.append(...line.offered.map(({ id, title }) => Object.assign(drawChoice(title), { value: id })));
   }
   bubble.classList.toggle("rich", Boolean(line.html));
   openLinksApart(bubble);
@@ -119,7 +114,6 @@ export function appendLine(line, token) {
   item.classList.toggle("follows", hasSameAuthor && line.at - previous.at < groupMs);
   previous = line;
   unread = line.article && item;
-  if (line.article) endChoices(line.article.title);
   log.append(item);
 }
 
@@ -133,6 +127,7 @@ export function appendArticle(article) {
   log.append(item);
   item.focus({ preventScroll: true });
   scrollToEnd();
+  return item;
 }
 
 export function appendNote(text) {

@@ -46,25 +46,7 @@ extension SettingsData {
                         )
                     )
                 ),
-                .init(
-                    title: t("The AI agent's threshold"),
-                    isFolded: true,
-                    properties: [
-                        threshold("ai-threshold", t("Threshold without an embedding model")),
-                        threshold("ai-threshold-mixed", t("Threshold with an embedding model")),
-                    ]
-                ),
             ]
-        )
-    }
-
-    private func threshold(_ name: String, _ label: String) -> Property<[String: String]> {
-        setting(
-            name,
-            label,
-            TextControl(isRequired: true),
-            hint: t("A higher threshold gives fewer answers, and more of them are right."),
-            invalid: t("Enter a number from 0 to 1, such as 0.20.")
         )
     }
 

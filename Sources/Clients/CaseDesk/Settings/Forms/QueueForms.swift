@@ -121,10 +121,10 @@ extension SettingsData {
     private var builtInAIAgent: Property<Queue> {
         Property(
             "ai-agent",
-            t("Let the AI agent answer first"),
+            t("Let the AI agent offer articles"),
             \.aiAgent,
             hint: t(
-                "It answers new emails and chats only by quoting articles that may be sent automatically. It escalates everything else to this queue's agents."
+                "Emails and forms get up to three articles in their acknowledgement, and go to your agents as usual. In a chat it replies first, and escalates unless the visitor says that an article helped."
             )
         )
     }

@@ -255,14 +255,12 @@ extension SettingsData {
             setting(
                 "automatic-mails",
                 t("Limit of acknowledgements to one address"),
-                NumberControl(1...1_000, unit: t("emails an hour")),
-                hint: t("The AI agent may send as many answers.")
+                NumberControl(1...1_000, unit: t("emails an hour"))
             ),
             setting(
                 "acknowledgements",
                 t("Limit of all acknowledgements"),
-                NumberControl(1...1_000_000, unit: t("emails an hour")),
-                hint: t("The AI agent may send as many answers.")
+                NumberControl(1...1_000_000, unit: t("emails an hour"))
             ),
         ]
     }

@@ -125,7 +125,7 @@ struct AuditLabels {
                 "question_count": t("Example questions"),
             ]) + [
                 ({ $0 == "public" }, t("Public"), Toggle()),
-                ({ $0 == "automatic" }, t("The AI agent may send it"), Toggle()),
+                ({ $0 == "automatic" }, t("The AI agent may offer it"), Toggle()),
             ],
             "principal": [({ $0 == "role" }, t("Role"), Choice(options: roles))]
                 + labels(data.editor(ofPerson: agent), data.editor(ofProgram: agent)),
