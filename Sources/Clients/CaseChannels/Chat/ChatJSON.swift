@@ -56,7 +56,7 @@ struct ChatLineEvent: ChatEvent {
         mine = entry.role == .requester || entry.kind == .created
         isAI = entry.role == .aiAgent
         isBuiltIn = entry.actor == PrincipalID.assistant.rawValue
-        name = mine || isBuiltIn ? "" : entry.actorName
+        name = mine ? "" : isBuiltIn ? "" : entry.actorName
         if isAI, !entry.isRedacted, let use = entry.articles {
             article = use.article.map { ChatArticle(id: $0.id, title: $0.title) }
             offered = use.offered.map { ChatArticle(id: $0.id, title: $0.title) }

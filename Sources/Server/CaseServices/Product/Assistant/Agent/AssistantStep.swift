@@ -59,6 +59,10 @@ struct AssistantStep: Sendable {
         }
         if !record.isLiveChat { return .emailReply }
         if context.hints.hasLeft(record.id) { return .left }
+        // Triggers also act on a chat's first real line.
+        for entry in entries {
+            if case .triggered(let run) = entry.event, run.noAssistant { return .unavailable }
+        }
         return entries.last?.number ?? 0 >= record.entryCount ? nil : .other
     }
 
