@@ -34,12 +34,14 @@ let base = [
         linkerSettings: [.linkedLibrary("phonenumber"), .linkedLibrary("protobuf")]
     ),
     system("CSQLiteSettings", pkgConfig: "sqlite3", apt: "libsqlite3-dev"),
+    system("CStemmer", pkgConfig: nil, apt: "libstemmer-dev"),
     system("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/Base/EmbedFiles"),
     library("Sources/Base/CommonMark", uses: ["CCmark"]),
     library("Sources/Base/Curl", uses: ["CCurl"]),
     library("Sources/Base/Primitives", uses: ["COpenSSL"]),
     library("Sources/Base/Translations", embeds: true),
+    library("Sources/Base/WordMatch", uses: ["CStemmer"]),
 ]
 
 let network = [
@@ -88,7 +90,10 @@ let cases = [
     library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "CommonMark", "Translations"]),
     library("Sources/Cases/CaseKnowledge", uses: ["Primitives"]),
     library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
-    library("Sources/Cases/CaseDirectory", uses: ["CaseAPI", "CaseModel", "Primitives"]),
+    library(
+        "Sources/Cases/CaseDirectory",
+        uses: ["CaseAPI", "CaseModel", "Primitives", "WordMatch"]
+    ),
     library(
         "Sources/Cases/CaseCoordinator",
         uses: ["CaseAPI", "CaseDirectory", "CaseModel", "Primitives"]
@@ -97,7 +102,7 @@ let cases = [
         "Sources/Cases/CaseStore",
         uses: [
             "CaseAPI", "CaseCoordinator", "CaseDirectory", "CaseModel", "Primitives", "RaftCore",
-            "ReplicaStore", "GRDB", "GRDBSQLite",
+            "ReplicaStore", "WordMatch", "GRDB", "GRDBSQLite",
         ]
     ),
     library(
@@ -127,8 +132,8 @@ let server = [
             "CCurl", "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
             "CaseJSON", "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime", "CaseStore",
             "CommonMark", "Curl", "HTTP2Server", "HTTP2Transport", "Mail", "Primitives", "RPC",
-            "RPCServer", "ReplicaStore", "ShardRuntime", "Translations", "Logging", "NIOCore",
-            "NIOPosix",
+            "RPCServer", "ReplicaStore", "ShardRuntime", "Translations", "WordMatch", "Logging",
+            "NIOCore", "NIOPosix",
         ],
         embeds: true
     ),
@@ -227,6 +232,7 @@ let moduleTests = [
     suite("Tests/Modules/Base/CommonMarkTests", uses: ["CommonMark", "TestTraits"]),
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives", "TestTraits"]),
     suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations", "TestTraits"]),
+    suite("Tests/Modules/Base/WordMatchTests", uses: ["TestSupport", "TestTraits", "WordMatch"]),
     suite(
         "Tests/Modules/Cases/CaseJSONTests",
         uses: ["CaseJSON", "Primitives", "TestSupport", "TestTraits"],
@@ -255,7 +261,7 @@ let moduleTests = [
         uses: [
             "CaseCoordinator", "CaseDirectory", "CaseModel", "CaseStore", "NaiveShard",
             "NextVersion", "Primitives", "RaftCore", "ReplicaStore", "TestSupport", "TestTraits",
-            "GRDB", "GRDBSQLite",
+            "WordMatch", "GRDB", "GRDBSQLite",
         ]
     ),
     suite(
@@ -469,7 +475,7 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
 // build. A module is optimised, with its assertions on, only if the tests save more time than the
 // compiler spends: Mail, for one, would cost 90 s and save 55. Debug information costs a fifth of the
 // time, so it needs CASECLUSTER_DEBUG_INFO=1.
-let optimised: Set = ["DiskSimulator", "Primitives"]
+let optimised: Set = ["DiskSimulator", "Primitives", "WordMatch"]
 for target in package.targets where target.type != .system && target.type != .plugin {
     var flags =
         Context.environment["CASECLUSTER_DEBUG_INFO"] == "1" ? [] : ["-Xfrontend", "-gnone"]
@@ -539,7 +545,7 @@ if let names = Context.environment["CASECLUSTER_TESTS"]?.split(separator: ",") {
     )
 }
 
-func system(_ name: String, pkgConfig: String, apt: String) -> Target {
+func system(_ name: String, pkgConfig: String?, apt: String) -> Target {
     .systemLibrary(
         name: name,
         path: "Sources/Base/\(name)",

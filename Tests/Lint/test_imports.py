@@ -8,9 +8,9 @@ import pytest
 from cluster import ROOT
 
 LAYERS = {"Base": 0, "Network": 1, "Cluster": 2, "Cases": 3, "Server": 4, "Clients": 4, "Programs": 5, "Tests": 6}
-# These modules have no clock, files, network or threads, so a seed replays them exactly. COpenSSL is there for hashes.
-PURE = {"Primitives", "RaftCore", "ReplicaDriver", "CaseAPI", "CaseModel", "CaseDirectory", "CaseCoordinator", "CaseKnowledge"}
-PURE_MAY_IMPORT = PURE | {"COpenSSL"}
+# These modules have no clock, files, network or threads, so a seed replays them exactly. COpenSSL is there for hashes, and CStemmer for stems.
+PURE = {"Primitives", "RaftCore", "ReplicaDriver", "CaseAPI", "CaseModel", "CaseDirectory", "CaseCoordinator", "CaseKnowledge", "WordMatch"}
+PURE_MAY_IMPORT = PURE | {"COpenSSL", "CStemmer"}
 
 
 @pytest.fixture(scope="module")
@@ -55,6 +55,11 @@ def test_the_client_guards_what_only_linux_has(targets):
 
 def test_features_cannot_reach_consensus_or_the_log(targets):
     assert not targets["CaseServices"]["uses"] & {"RaftCore", "ReplicaDriver", "ReplicationLog"}
+
+
+def test_the_rules_of_cases_cannot_reach_stems(targets):
+    """Stems differ between versions of the library, and replicas must not."""
+    assert "WordMatch" not in reached(targets, "CaseModel")
 
 
 def test_pure_modules_import_no_io(targets):

@@ -21,14 +21,14 @@ package enum TextFold {
     }
 
     /// Appends the folded form of one character, which may be empty or several letters long.
-    static func append(_ scalar: Unicode.Scalar, to letters: inout [UInt8]) {
+    package static func append(_ scalar: Unicode.Scalar, to letters: inout [UInt8]) {
         if scalar.isASCII { return letters.append(UInt8(scalar.value)) }
         guard !isIgnored(scalar) else { return }
         letters += plain[scalar] ?? Array(scalar.properties.lowercaseMapping.utf8)
     }
 
     /// True for combining accents, Arabic vowel marks and characters that take no space.
-    static func isIgnored(_ scalar: Unicode.Scalar) -> Bool {
+    package static func isIgnored(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {
         case 0xAD, 0x300...0x36F, 0x64B...0x65F, 0x200C, 0x200D, 0x2060, 0xFE00...0xFE0F: true
         default: false
