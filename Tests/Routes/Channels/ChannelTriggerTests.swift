@@ -22,6 +22,45 @@ import Testing
         }
     }
 
+    @Test func triggersReadAChatsFirstRealLineAndNoLaterOne() async throws {
+        try await withNight { centre, node in
+            try await node.ctl("field add plan --choice Pro")
+            try await centre.ctl(
+                "trigger add Fraud --word stolen --queue night --priority urgent --tag fraud --field plan=pro"
+            )
+            try await centre.ctl("trigger add Bets --word casino --trash")
+            try await centre.ctl("trigger add Chats --channel chat --priority low --tag chat")
+            func values(_ id: String) async throws -> JSON {
+                try await centre.show(id).pick("status", "queue", "priority", "tags", "fields")
+            }
+            func chat(_ lines: [String], isTaken: Bool = false) async throws -> String {
+                let chat = try await node.beginChat(lines[0])
+                if isTaken { try await centre.ctl("case assign-to-me \(chat.id)") }
+                for line in lines.dropFirst() {
+                    try await node.ctl("chat send '\(line)'", as: chat.visitor)
+                }
+                return chat.id
+            }
+            let line = "My card was stolen"
+            let plain = try await values(chat([line]))
+            check(plain, is: ["new", "night", "urgent", ["chat", "fraud"], ["plan": "Pro"]])
+            for greetings in [["Hi"], ["Hejsan!", "God morgon Eva", "Är det någon där?"]] {
+                check(try await values(chat(greetings + [line])), is: plain)
+            }
+            let spam = try await chat(["Hi", "Best casinos in town"])
+            check(try await centre.show(spam)["status"], is: "deleted")
+            let late = try await chat(["Hi", "My lamp is dark", "And my card was stolen"])
+            check(try await centre.show(late).pick("priority", "tags"), is: ["low", ["chat"]])
+            let taken = try await chat(["Hi", "Stolen at the casino"], isTaken: true)
+            check(
+                try await centre.show(taken).pick("status", "queue", "priority"),
+                is: ["open", "default", "urgent"]
+            )
+            let tried = try await centre.sam.triggers.test(Trigger(name: "", words: ["stolen"]))
+            check(tried.matches.count == 4, "a test sees the same lines")
+        }
+    }
+
     @Test func triggersActOnceOnEveryChannelAndOnlyStaffSeeWhich() async throws {
         try await withNight { centre, node in
             try await node.ctl("field add plan --choice Pro")

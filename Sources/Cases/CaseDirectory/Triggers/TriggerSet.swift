@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseModel
 import Primitives
+import WordMatch
 
 /// Triggers, compiled so that matching reads each fact once, however many there are.
 package struct TriggerSet: Sendable {
@@ -39,19 +40,41 @@ package struct TriggerSet: Sendable {
             if !trigger.header.isEmpty { needed.insert(.header) }
             return needed
         }
-        var phrases: [(text: String, owner: Int)] = []
+        var phrases: [(phrase: Phrase, owner: Int)] = []
         var values: [String: [(text: String, owner: Int)]] = [:]
         for (index, trigger) in triggers.enumerated() {
             for party in trigger.from { senders[party, default: []].append(index) }
             for party in trigger.to { recipients[party, default: []].append(index) }
-            phrases += trigger.words.map { ($0, index) }
+            // A wrong match in the trash goes unnoticed, so such a trigger is stricter.
+            let strictness: Phrase.Strictness = trigger.trash ? .endings : .safeStems
+            for text in trigger.words {
+                if let phrase = Self.phrase(text, strictness) { phrases.append((phrase, index)) }
+            }
             guard !trigger.header.isEmpty else { continue }
             values[trigger.header.lowercased(), default: []].append((trigger.headerValue, index))
         }
         words = PhraseSet(phrases)
-        headers = values.mapValues { ($0.filter(\.text.isEmpty).map(\.owner), PhraseSet($0)) }
+        headers = values.mapValues { wanted in
+            let phrases = wanted.compactMap { text, owner in
+                Self.phrase(text, .exact).map { (phrase: $0, owner: owner) }
+            }
+            return (wanted.filter(\.text.isEmpty).map(\.owner), PhraseSet(phrases))
+        }
         headerNames = Set(values.keys)
         mayAcknowledge = triggers.contains { !$0.acknowledgement.isEmpty || !$0.queue.isEmpty }
+    }
+
+    /// Reads a condition's words. Quotation marks around them ask for exactly these words, as in a
+    /// search. Any other punctuation must stand in the text too.
+    private static func phrase(_ typed: String, _ strictness: Phrase.Strictness) -> Phrase? {
+        let isQuoted = [typed.first, typed.last].allSatisfy { $0.map("\"“”„«»".contains) == true }
+        let text = isQuoted ? String(typed.dropFirst().dropLast()) : typed
+        let isLiteral = Phrase.hasPunctuation(text)
+        return Phrase(
+            text,
+            isQuoted || isLiteral ? .exact : strictness,
+            keepsPunctuation: isLiteral
+        )
     }
 
     /// Returns the triggers whose conditions hold, in order, without looking at `companies`. Pass

@@ -180,6 +180,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var files: [Attachment]
         internal var setsPending: Bool
         internal var titleFromLine: String
+        internal var lineTriggers: LineTriggers?
         internal var chat: ChatFacts?
         internal var articles: ArticleUse?
         internal var handOver: HandOverReason?
@@ -204,6 +205,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             files: [Attachment] = [],
             setsPending: Bool = false,
             titleFromLine: String = "",
+            lineTriggers: LineTriggers? = nil,
             chat: ChatFacts? = nil,
             articles: ArticleUse? = nil,
             handOver: HandOverReason? = nil,
@@ -227,6 +229,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.files = files
             self.setsPending = setsPending
             self.titleFromLine = titleFromLine
+            self.lineTriggers = lineTriggers
             self.chat = chat
             self.articles = articles
             self.handOver = handOver
@@ -235,6 +238,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(380, self.lineTriggers)
             writer.repeated(240, self.named)
             writer.optional(191, self.handOver)
             writer.optional(190, self.articles)
@@ -282,6 +286,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.articles = try reader.optional(190)
             self.handOver = try reader.optional(191)
             self.named = try reader.repeated(240)
+            self.lineTriggers = try reader.optional(380)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -302,6 +307,7 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.files == right.files else { return false }
             guard left.setsPending == right.setsPending else { return false }
             guard left.titleFromLine.hasSameBytes(as: right.titleFromLine) else { return false }
+            guard left.lineTriggers == right.lineTriggers else { return false }
             guard left.chat == right.chat else { return false }
             guard left.articles == right.articles else { return false }
             guard left.handOver == right.handOver else { return false }
@@ -403,6 +409,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.titleFromLine }
         _modify { Box.makeUnique(&box); yield &box.value.titleFromLine }
     }
+    /// Set if triggers match the words of a visitor's line in a case that awaits its title.
+    package var lineTriggers: LineTriggers? {
+        get { box.value.lineTriggers }
+        _modify { Box.makeUnique(&box); yield &box.value.lineTriggers }
+    }
     /// Set for staff's commands. It matters only if the case is a live chat.
     package var chat: ChatFacts? {
         get { box.value.chat }
@@ -448,13 +459,14 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         files: [Attachment] = [],
         setsPending: Bool = false,
         titleFromLine: String = "",
+        lineTriggers: LineTriggers? = nil,
         chat: ChatFacts? = nil,
         articles: ArticleUse? = nil,
         handOver: HandOverReason? = nil,
         named: [Actor] = [],
         isScheduled: Bool = false
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, shardCount: shardCount, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, shardCount: shardCount, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, lineTriggers: lineTriggers, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1835,18 +1847,23 @@ package struct TriggerRun: Hashable, Sendable, ProtoMessage {
     package var addressedTo: QueueID
     /// True if one of them keeps the case from the built-in AI agent.
     package var noAssistant: Bool
+    /// Set if they have moved a chat to the trash after its creation.
+    package var spam: Spam?
 
     package init(
         names: [String] = [],
         addressedTo: QueueID,
-        noAssistant: Bool = false
+        noAssistant: Bool = false,
+        spam: Spam? = nil
     ) {
         self.names = names
         self.addressedTo = addressedTo
         self.noAssistant = noAssistant
+        self.spam = spam
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(380, self.spam)
         writer.plain(3, self.noAssistant)
         writer.plain(2, self.addressedTo)
         writer.repeated(1, self.names)
@@ -1856,12 +1873,62 @@ package struct TriggerRun: Hashable, Sendable, ProtoMessage {
         self.names = try reader.repeated(1)
         self.addressedTo = try reader.plain(2)
         self.noAssistant = try reader.plain(3)
+        self.spam = try reader.optional(380)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.names.hasSameBytes(as: right.names) else { return false }
         guard left.addressedTo == right.addressedTo else { return false }
         guard left.noAssistant == right.noAssistant else { return false }
+        guard left.spam == right.spam else { return false }
+        return true
+    }
+}
+
+/// The values that a chat would have got from triggers if it had begun with a later line.
+package struct LineTriggers: Hashable, Sendable, ProtoMessage {
+    package var run: TriggerRun
+    package var queue: QueueFacts
+    package var priority: Priority
+    package var tags: [String]
+    package var fields: [NamedValue]
+
+    package init(
+        run: TriggerRun,
+        queue: QueueFacts,
+        priority: Priority,
+        tags: [String] = [],
+        fields: [NamedValue] = []
+    ) {
+        self.run = run
+        self.queue = queue
+        self.priority = priority
+        self.tags = tags
+        self.fields = fields
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(5, self.fields)
+        writer.repeated(4, self.tags)
+        writer.plain(3, self.priority)
+        writer.plain(2, self.queue)
+        writer.plain(1, self.run)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.run = try reader.plain(1)
+        self.queue = try reader.plain(2)
+        self.priority = try reader.plain(3)
+        self.tags = try reader.repeated(4)
+        self.fields = try reader.repeated(5)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.run == right.run else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.priority == right.priority else { return false }
+        guard left.tags.hasSameBytes(as: right.tags) else { return false }
+        guard left.fields == right.fields else { return false }
         return true
     }
 }

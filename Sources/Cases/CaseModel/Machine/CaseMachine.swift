@@ -68,6 +68,7 @@ package enum CaseMachine {
             for rule in row.guards { try context.check(rule) }
             var events = try context.sent(command.recordingAssistance(in: context.events(of: row)))
             events = context.verifying(events)
+            if command.action.name == .comment { events += context.triggerEvents(after: events) }
             if record.awaitsSendTime { events += context.scheduleChange(after: events) }
             assert(!events.isEmpty, "an accepted command leaves something")
             try check(events, facts)

@@ -161,7 +161,7 @@ extension CaseCommand {
         guard case .comment(var message) = action, actor.role == .requester else { return nil }
         var command = self
         (command.target, command.expectedVersion) = (target.id, nil)
-        (command.copies, command.titleFromLine) = (CopyChoice(), "")
+        (command.copies, command.titleFromLine, command.lineTriggers) = (CopyChoice(), "", nil)
         if actor.answers(to: target.requester.principal), !target.isWithdrawn {
             if actor.onlyCase != nil { command.actor.onlyCase = target.id }
             command.actor.isVisitor = actor.isVisitor && target.isLiveChat

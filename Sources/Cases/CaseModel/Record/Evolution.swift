@@ -207,7 +207,8 @@ extension CaseRecord {
             )
         case .replyHeld(let reason): schedule?.holdReason = reason
         case .scheduleEnded: schedule = nil
-        case .triggered, .noteAdded, .repliesUnseen:
+        case .triggered(let run): spam = run.spam ?? spam
+        case .noteAdded, .repliesUnseen:
             break
         }
     }

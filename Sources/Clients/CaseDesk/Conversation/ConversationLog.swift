@@ -90,7 +90,15 @@ struct ConversationLog {
         let (articles, handOvers) = (
             ArticleLinks(self, entries), HandOverCard.all(in: entries, self)
         )
+        // Triggers act in a visitor's command. Their one line stands for all that they have set.
+        let triggered = Set(entries.filter { $0.triggerNames != nil }.map(\.version))
         for entry in entries[range] {
+            if entry.role == .requester, triggered.contains(entry.version),
+                ["queue", "priority", "tag"].contains(entry.field)
+                    || entry.field.hasPrefix("fields.")
+            {
+                continue
+            }
             let isFirstUnread = readUpTo.map { entry.number > $0 } ?? false
             let mark: HTML? =
                 #" id="\#(id(of: entry))"\#(isFirstUnread ? " data-unread" : "")"#

@@ -15,7 +15,7 @@ struct TriggerConditions: ParsableArguments {
     )
     var channel: [CaseChannel?] = []
 
-    @Option(help: "A whole word or phrase in the title or text. Repeatable: one must occur.")
+    @Option(help: "A word or phrase in the title or text. Repeatable: one must occur.")
     var word: [String] = []
 
     @Option(help: "An email header, as NAME or 'NAME: WORDS'.")

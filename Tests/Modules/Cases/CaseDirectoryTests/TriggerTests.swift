@@ -118,6 +118,36 @@ import Testing
         )
     }
 
+    @Test(arguments: [
+        ("refund", "I was refunded", true), ("faktura", "Var är fakturan?", true),
+        ("wifi", "The Wi-Fi is down", true), ("can't log in", "I can’t log in", true),
+        ("offer", "It turns off", false), ("\"refund\"", "I was refunded", false),
+        ("\"refund\"", "A refund!", true), ("[SPAM]", "Re: [spam] Hello", true),
+        ("[SPAM]", "My spam folder", false), ("***SPAM***", "*SPAM*", false),
+        ("50%", "50 % off", true), ("50%", "50 lamps", false), ("C++", "Vitamin C", false),
+        ("$1.05", "$1.5", false),
+    ])
+    func wordsMatchInAnyFormButPunctuationMustBeThere(
+        word: String,
+        text: String,
+        fires: Bool
+    ) throws {
+        let new = try email(from: "ann@mail.shop.example")
+        let facts = TriggerFacts(new, saying: text, at: cluster.now, cluster.state)
+        #expect(
+            TriggerSet([trigger("a") { $0.words = [word] }]).candidates(for: facts).isEmpty != fires
+        )
+    }
+
+    @Test func aTriggerThatTrashesMatchesOnlyItsWordAndItsEndings() throws {
+        let set = TriggerSet([trigger("a") { ($0.words, $0.trash) = (["dating", "casino"], true) }])
+        let new = try email(from: "ann@mail.shop.example")
+        for (text, count) in [("The delivery date", 0), ("Best casinos", 1)] {
+            let facts = TriggerFacts(new, saying: text, at: cluster.now, cluster.state)
+            #expect(set.candidates(for: facts).count == count)
+        }
+    }
+
     @Test func theFirstTriggerToSetAValueWinsUnlessTheCreatorChoseIt() throws {
         let triggers = [
             trigger("a") { ($0.priority, $0.acknowledgement) = (.high, "Thanks") },

@@ -11,13 +11,18 @@ import Testing
     @Test(arguments: [
         "Hi", "hello!!", "Hi there 👋", "Hej Eva", "Dear Mr van Dyk,", "Is anybody there?",
         "Hi, I have a question", "Hej! Är det någon där?", "4711", "+46 70-123 45 67", "???",
-        "ann@example.com", "", "Talk to a person",
+        "ann@example.com", "", "Talk to a person", "Heyyy", "HEEEJ hej!", "Good morning Eva!",
+        "Hello, how are you doing today?", "Hi, my name is Ann Berg", "Hi, it's Ann here",
+        "I was wondering if you could help me with something", "God eftermiddag Eva",
+        "Tjena, hur är läget?", "Hej, jag heter ann", "Ursäkta att jag stör, jag undrar en sak",
     ])
     func aGreetingOrANumberIsNoTitle(text: String) { #expect(ChatTitle.of(text) == nil) }
 
     @Test(arguments: [
         ("Hi\r\n\r\nMy parcel  is late\nThanks", "My parcel is late"), ("Refund", "Refund"),
         ("Hi, where is order 4711?", "Hi, where is order 4711?"), ("荷物が届きません", "荷物が届きません"),
+        ("Hi, Refund please", "Hi, Refund please"), ("I am LOCKED out", "I am LOCKED out"),
+        ("Hej, jag heter Ann och vill säga upp", "Hej, jag heter Ann och vill säga upp"),
         (
             String(repeating: "very long ", count: 99),
             String(repeating: "very long ", count: 9) + "very…"

@@ -45,7 +45,9 @@ extension SettingsData {
                 "words",
                 t("The subject or message contains"),
                 \.words,
-                hint: t("Whole words or phrases, separated by commas or lines. Any one is enough."),
+                hint: t(
+                    "Words or phrases, separated by commas or lines. Any one is enough. Other forms of a word match too, unless it is in quotes."
+                ),
                 invalid: t("Each word or phrase needs a letter or a digit.")
             ),
             lines(

@@ -145,7 +145,29 @@ struct CasesService: Sendable {
             }
             command.files = try context.files(request.files, of: actor, in: shard)
             if actor.isVisitor { try context.admitVisitors(&command) }
-            finish(command, scope, shard, reply)
+            guard actor.isVisitor, action.name == .comment else {
+                return finish(command, scope, shard, reply)
+            }
+            finish(line: command, of: id, scope, shard, reply)
+        }
+    }
+
+    /// Lets the triggers read a visitor's comment, as `Visitors/Send` does.
+    private func finish(
+        line command: CaseCommand,
+        of id: CaseID,
+        _ scope: IdempotencyScope,
+        _ shard: GroupRoute<ShardMachine>,
+        _ reply: MessageReply<Receipt>
+    ) {
+        Task {
+            do {
+                var routed = command
+                if let record = try await context.query(ReadRecord(id), of: shard) {
+                    routed = try await context.runningTriggers(on: command, in: record)
+                }
+                finish(routed, scope, shard, reply)
+            } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
         }
     }
 

@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import Primitives
 import Translations
+import WordMatch
 
 extension Language {
     /// Writes out a date that has the form 2026-12-31.
@@ -61,7 +62,9 @@ enum AutomaticText: String, CaseIterable {
     }
 
     private static let acknowledgementSubjects = PhraseSet(
-        Language.allForEmails.map { (acknowledgementSubject($0), 0) }
+        Language.allForEmails.compactMap { Phrase(acknowledgementSubject($0), .exact) }.map {
+            ($0, 0)
+        }
     )
 
     /// Fills in an acknowledgement's template. An empty one selects the standard text.

@@ -81,6 +81,39 @@ extension ServiceContext {
         }
     }
 
+    /// Returns a visitor's command with the triggers' result, if it adds a line to a chat that has
+    /// named no topic yet. All triggers decide again, as if the chat had begun with that line.
+    func runningTriggers(
+        on command: CaseCommand,
+        in record: CaseRecord
+    ) async throws -> CaseCommand {
+        let state = system.machine.state
+        guard record.visitor?.awaitsTitle == true, !compiledTriggers.current(in: state).isEmpty,
+            case .comment(let line) = command.action, let shard = shard(of: record.id),
+            var new = try await query(ReadCreation(id: record.id), of: shard)?.new,
+            let addressed = state.queueFacts(new.queue.id)
+        else { return command }
+        // A chat gets these values from triggers alone.
+        (new.queue, new.priority, new.tags, new.fields) = (addressed, .normal, [], [])
+        (new.title, new.firstMessage.text, new.spam) = (command.titleFromLine, line.text, nil)
+        let chosen: ChosenValues = new.isFollowUp ? .queue : []
+        await runTriggers(on: &new, keeping: chosen)
+        // Triggers without words have acted already.
+        guard var run = new.triggerRun,
+            state.triggers.contains(where: { !$0.words.isEmpty && run.names.contains($0.name) })
+        else { return command }
+        if new.spam?.reason == .trigger { run.spam = new.spam }
+        var changed = command
+        changed.lineTriggers = LineTriggers(
+            run: run,
+            queue: new.queue,
+            priority: new.priority,
+            tags: new.tags,
+            fields: new.fields
+        )
+        return changed
+    }
+
     /// Drops the triggers that are for other companies than that in the customer's profile.
     func matchingCompany(_ triggers: [Trigger], of new: NewCase) async throws -> [Trigger] {
         guard triggers.needCompany else { return triggers }

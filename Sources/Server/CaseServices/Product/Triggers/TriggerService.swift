@@ -4,6 +4,7 @@ import CaseModel
 import Primitives
 import RPC
 import RPCServer
+import WordMatch
 
 /// Implements `casecluster.v1.Triggers`.
 struct TriggerService: Sendable {
@@ -35,10 +36,11 @@ struct TriggerService: Sendable {
     /// Makes the checks that need Unicode's tables, which replicated apply must not use.
     private func checked(_ given: Trigger) throws(WireError) -> Trigger {
         var trigger = given
-        guard trigger.words.allSatisfy(PhraseSet.hasWord) else {
+        func hasWord(_ text: String) -> Bool { !SearchWords(text).bytes.isEmpty }
+        guard trigger.words.allSatisfy(hasWord) else {
             throw .invalid("trigger.words", "has one without a letter or digit")
         }
-        guard trigger.headerValue.isEmpty || PhraseSet.hasWord(trigger.headerValue) else {
+        guard trigger.headerValue.isEmpty || hasWord(trigger.headerValue) else {
             throw .invalid("trigger.header_value", "has no letter or digit")
         }
         do throws(RequestError) {

@@ -87,6 +87,8 @@ extension TriggerMatch {
 extension ReadCreation: ShardQuery {
     /// The creation, a message to the customer, and the triggers that acted.
     private static let entriesMax = 3
+    /// The entries in which a chat's first real line is looked for.
+    private static let chatEntriesMax = 50
 
     func read(_ shard: ShardReader) throws -> Creation? {
         guard let id else { return nil }
@@ -102,6 +104,15 @@ extension ReadCreation: ShardQuery {
         if withRaw, !first.isRedacted {
             let raw = try shard.raw(of: id, entry: 1, includeStaff: true)
             new.firstMessage.interaction?.raw = raw ?? []
+        }
+        if new.visitor?.awaitsTitle == true {
+            let later = try shard.entries(of: id, limit: Self.chatEntriesMax, includeStaff: true)
+            for entry in later {
+                if case .fieldChanged(FieldName.title, _, _) = entry.event { break }
+                guard case .commentAdded(let line, false) = entry.event, entry.role == .requester
+                else { continue }
+                new.firstMessage.text += "\n" + line.text
+            }
         }
         return Creation(new: new)
     }

@@ -92,7 +92,8 @@ extension VisitorService {
                 if record.status == .closed || record.status == .archived { return nil }
             }
         }
-        switch try await context.propose(.onCase(command, scope), to: shard) {
+        let routed = try await context.runningTriggers(on: command, in: record)
+        switch try await context.propose(.onCase(routed, scope), to: shard) {
         case .success(let receipt): return receipt.version
         case .failure(.wrongStatus): return nil
         case .failure(.notFound) where !isOpen: throw WireError(hiding: record, command.actor)
