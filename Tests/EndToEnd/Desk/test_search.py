@@ -65,4 +65,3 @@ def a_search_goes_on(node, eva):
     eva.page.route(address, end_early)
     eva.page.goto(address)
     expect(eva.page.locator("#cases li a")).to_have_count(LAMPS)
-    eva.see("It does not read messages.", "#reach")

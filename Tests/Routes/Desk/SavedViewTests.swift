@@ -21,12 +21,13 @@ import Testing
             eva.see("My cases", in: "#cases h2")
             eva.see(no: "Hot", in: "#views")
 
-            // A view with words has no count.
-            try await eva.visit("/find?q=invoice")
+            // A saved search keeps its phrases and filters, reads messages, and has no count.
+            try await eva.visit("/find?q=november%20-%22no%20such%22%20after:2020-01-01&days=7")
+            let found = eva.texts("#hits b")
             try await eva.click("Save as view")
-            eva.see("A view does not search messages", in: ".warning")
             try await eva.submit(["name": "Invoices"])
             eva.see(["Invoice charged twice"], in: "#cases li[id] b")
+            eva.see(found, in: "#cases li[id] b")
             eva.see(["Invoices"], in: "#views [aria-current]")
         }
     }

@@ -30,7 +30,6 @@ import Testing
             try await eva.visit("/desk/find.invoice")
             eva.see("An old invoice", in: "#cases .group + li")
             eva.see(["Closed"], in: "#cases .group")
-            eva.see("It does not read messages.", in: "#reach")
             try await eva.visit("/desk/waiting")
             eva.see(no: "An old invoice", in: "#cases")
             try await eva.click("A new delivery", in: "#cases")
@@ -58,6 +57,7 @@ import Testing
         "amount:1250.05": "", "amount:50": "", "from:garden": "call sofa",
         #"from:"Ida Strand""#: "call sofa", "from:070-1740612": "call sofa",
         "from:garden orange": "sofa", "from:id@kund.example": "", "from:parrot": "", "": "",
+        "moving orders": "soren", "sofas -zeppelins": "", #""sofas""#: "", "0012345": "soren",
         #"" * ( NEAR/2 ^ AND -x: '"#: "",
     ]
 
@@ -77,7 +77,10 @@ import Testing
                 --add +46701740612 --note 'A parrot.'
                 """
             )
-            for (query, names) in Self.queries { try await archive.finds(query, names) }
+            for (query, names) in Self.queries {
+                try await archive.finds(query, names)
+                if !query.isEmpty { check(try await archive.listed(query), is: names) }
+            }
             try await archive.finds(archive["call"].lowercased(), "call")
             try await archive.finds("orange", "sofa", as: office.eva)
             try await node.ctl("agent add robot --role ai-agent --queue billing")
@@ -268,7 +271,18 @@ private struct Archive {
         let hits = try await (caller ?? office.sam).cases.search(query).hits.map {
             "\($0.record.id)"
         }
-        return hits.map { id in ids.first { $0.value == id }?.key ?? id }.joined(separator: " ")
+        return names(of: hits)
+    }
+
+    /// Returns the cases of a view that has the query as its words.
+    func listed(_ query: String) async throws -> String {
+        let statuses = CaseStatus.allCases.filter { $0 != .deleted }
+        let view = SavedView(statuses: statuses, words: query, order: .createdDescending)
+        return names(of: try await office.sam.cases.list(view.list).cases.map { "\($0.id)" })
+    }
+
+    private func names(of found: [String]) -> String {
+        found.map { id in ids.first { $0.value == id }?.key ?? id }.joined(separator: " ")
     }
 
     /// Each shard's index catches up by itself, so every search may have to wait.

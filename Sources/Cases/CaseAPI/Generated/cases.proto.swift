@@ -1323,9 +1323,8 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.needsHelpFrom }
         _modify { Box.makeUnique(&box); yield &box.value.needsHelpFrom }
     }
-    /// Search words or a case ID, at most 256 bytes. Staff only. Every word must occur as a substring
-    /// of the title or of the customer's name, address or phone number, ignoring letter case and
-    /// accents. Phone numbers may use common formatting.
+    /// A search, as in `SearchRequest.query`, of at most 256 bytes. The list holds only the cases that
+    /// it finds. Staff only.
     ///
     /// A page may be short or empty before the end of the list. The response then reports how far the
     /// search got, and its token continues the search.
@@ -1600,10 +1599,14 @@ public struct ListResponse: Hashable, Sendable, CallMessage {
     /// How far back the search has scanned. Set only if the sort order puts active cases first, and
     /// absent on the last page.
     public var reach: ListReach?
+    /// True if the list has `words`, and a search index is being rebuilt or has fallen behind, so that
+    /// cases may be missing.
+    public var incomplete: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(380, self.incomplete)
         writer.optional(3, self.reach)
         writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.cases)
@@ -1613,9 +1616,10 @@ public struct ListResponse: Hashable, Sendable, CallMessage {
         self.cases = try reader.repeated(1)
         self.nextPageToken = try reader.plain(2)
         self.reach = try reader.optional(3)
+        self.incomplete = try reader.plain(380)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token", 3: "reach"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token", 3: "reach", 380: "incomplete"] }
 }
 
 /// How far a search got. A search scans active cases and then ended cases, each newest first.

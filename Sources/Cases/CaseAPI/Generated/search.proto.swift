@@ -5,8 +5,9 @@ import Primitives
 /// A search in all cases that the caller may read, archived ones included.
 public struct SearchRequest: Hashable, Sendable, CallMessage {
     /// Words, "quoted phrases" and filters, all of which must match. Any text is valid; only its first
-    /// 1,024 bytes count. Letter case and accents are ignored, and the last word may be the beginning
-    /// of a word, as may one that ends in `*`. `-word` leaves out the cases that have the word.
+    /// 1,024 bytes count. Letter case and accents are ignored. Outside quotes, a word also matches
+    /// its other English and Swedish forms, and the last word may be the beginning of a word, as may one
+    /// that ends in `*`. `-word` leaves out the cases that have the word.
     /// The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
     /// `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
     /// field. A value with spaces needs quotes.
@@ -46,16 +47,15 @@ public struct SearchResponse: Hashable, Sendable, CallMessage {
     public var incomplete: Bool = false
     /// While an index is being rebuilt: it holds the cases created at or after this time.
     package var indexedSinceMs: Int64 = 0
-    /// True if older cases were matched by whole words only. `ListRequest.words` finds parts of words
-    /// in the titles, names and numbers of all cases.
+    /// True if older cases were matched by whole words only. Parts of words are found in the titles,
+    /// names and numbers of the latest 32,000 cases.
     public var partsLimited: Bool = false
     /// The filters with an unknown value, such as `queue:nowhere`. They were searched as words.
     public var unknownFilters: [String] = []
     /// Up to five customers whose profile matches the words, without their notes. Only for agents and
     /// supervisors, and only on the first page.
     public var customers: [Customer] = []
-    /// The query's words outside quotes and filters, for `ListRequest.words`. Empty if they are too
-    /// long for it.
+    /// The query's words outside quotes and filters. Empty if they have more than 256 bytes.
     public var words: String = ""
     /// Valid filters with the keys of `unknown_filters`, such as `status:open`. At most 32.
     public var suggestedFilters: [String] = []

@@ -172,8 +172,9 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.channels }
         _modify { Box.makeUnique(&box); yield &box.value.channels }
     }
-    /// Condition: whole words or phrases in the title or the first message, without its quoted
-    /// history. Punctuation counts as a space. At most 100, of 100 bytes each.
+    /// Condition: words or phrases in the title or the first message, without its quoted history; in a
+    /// chat, the first line that is no greeting. Other forms of a word match too, unless it is in
+    /// quotes. Punctuation, as in `[SPAM]`, must be there. At most 100, of 100 bytes each.
     public var words: [String] {
         get { box.value.words }
         _modify { Box.makeUnique(&box); yield &box.value.words }

@@ -21,7 +21,7 @@ public struct SavedView: Hashable, Sendable, ProtoMessage {
     public var tag: String
     /// Matches only cases whose first contact arrived through this channel.
     public var channel: CaseChannel?
-    /// Words in the title or the customer's details, as in `ListRequest.words`.
+    /// A search, as in `SearchRequest.query`. The view holds only the cases that it finds.
     public var words: String
     /// Any order but that of a queue. Defaults to the order of work.
     public var order: ListOrder?

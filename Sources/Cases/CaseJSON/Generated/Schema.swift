@@ -1200,6 +1200,7 @@ field LookersResponse 1 names names string repeated
 field ListResponse 1 cases cases Case repeated
 field ListResponse 2 next_page_token nextPageToken string plain
 field ListResponse 3 reach reach ListReach optional
+field ListResponse 380 incomplete incomplete bool plain
 field ListReach 1 ended ended bool plain
 field ListReach 2 since since int64 plain
 field HistoryRequest 1 case_id caseId string plain

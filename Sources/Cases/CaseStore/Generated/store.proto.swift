@@ -54,7 +54,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var channel: CaseChannel?
         internal var tag: String?
         internal var isUnread: Bool
-        internal var words: CaseWords?
         internal var updatedSince: Timestamp?
         internal var sort: CaseSort
         internal var after: CaseSortKey?
@@ -74,7 +73,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             channel: CaseChannel? = nil,
             tag: String? = nil,
             isUnread: Bool = false,
-            words: CaseWords? = nil,
             updatedSince: Timestamp? = nil,
             sort: CaseSort = CaseSort.created,
             after: CaseSortKey? = nil,
@@ -93,7 +91,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.channel = channel
             self.tag = tag
             self.isUnread = isUnread
-            self.words = words
             self.updatedSince = updatedSince
             self.sort = sort
             self.after = after
@@ -109,7 +106,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.optional(17, self.after)
             writer.plain(16, self.sort)
             writer.optional(14, self.updatedSince)
-            writer.optional(12, self.words)
             writer.plain(11, self.isUnread)
             writer.optional(10, self.tag)
             writer.optional(9, self.channel)
@@ -135,7 +131,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.channel = try reader.optional(9)
             self.tag = try reader.optional(10)
             self.isUnread = try reader.plain(11)
-            self.words = try reader.optional(12)
             self.updatedSince = try reader.optional(14)
             self.sort = try reader.plain(16)
             self.after = try reader.optional(17)
@@ -156,7 +151,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.channel == right.channel else { return false }
             guard left.tag.hasSameBytes(as: right.tag) else { return false }
             guard left.isUnread == right.isUnread else { return false }
-            guard left.words == right.words else { return false }
             guard left.updatedSince == right.updatedSince else { return false }
             guard left.sort == right.sort else { return false }
             guard left.after == right.after else { return false }
@@ -225,12 +219,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.isUnread }
         _modify { Box.makeUnique(&box); yield &box.value.isUnread }
     }
-    /// Matches cases that have all of these words in the title or in the customer's name, address or
-    /// phone number.
-    package var words: CaseWords? {
-        get { box.value.words }
-        _modify { Box.makeUnique(&box); yield &box.value.words }
-    }
     /// Matches only cases changed at or after this time.
     package var updatedSince: Timestamp? {
         get { box.value.updatedSince }
@@ -274,7 +262,6 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         channel: CaseChannel? = nil,
         tag: String? = nil,
         isUnread: Bool = false,
-        words: CaseWords? = nil,
         updatedSince: Timestamp? = nil,
         sort: CaseSort = CaseSort.created,
         after: CaseSortKey? = nil,
@@ -282,7 +269,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         isInCall: Bool = false,
         mentioned: PrincipalID? = nil
     ) {
-        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, words: words, updatedSince: updatedSince, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned))
+        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, updatedSince: updatedSince, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -290,6 +277,38 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+}
+
+/// The search of a list, which then holds only the cases that it finds.
+package struct ListSearch: Hashable, Sendable, ProtoMessage {
+    /// Its cursor and page size are ignored.
+    package var query: TextQuery
+    /// Parts of words, which are an alternative to the query's terms.
+    package var words: CaseWords?
+    /// The number of the shard's latest cases that are scanned for them.
+    package var textsMax: Int
+
+    package init(
+        query: TextQuery,
+        words: CaseWords? = nil,
+        textsMax: Int
+    ) {
+        self.query = query
+        self.words = words
+        self.textsMax = textsMax
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.textsMax)
+        writer.optional(2, self.words)
+        writer.plain(1, self.query)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.query = try reader.plain(1)
+        self.words = try reader.optional(2)
+        self.textsMax = try reader.plain(3)
+    }
 }
 
 /// A case's position in a sorted list. It is used in page tokens and to merge the results of several
@@ -322,16 +341,21 @@ package struct CasePage: Hashable, Sendable, ProtoMessage {
     /// The key at which the next page continues, or nil at the end. Even a partial page may have a
     /// next page.
     package var next: CaseSortKey?
+    /// True if the list has a search, and the index is being rebuilt or has fallen behind.
+    package var isIncomplete: Bool
 
     package init(
         records: [CaseRecord] = [],
-        next: CaseSortKey? = nil
+        next: CaseSortKey? = nil,
+        isIncomplete: Bool = false
     ) {
         self.records = records
         self.next = next
+        self.isIncomplete = isIncomplete
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(380, self.isIncomplete)
         writer.optional(2, self.next)
         writer.repeated(1, self.records)
     }
@@ -339,6 +363,7 @@ package struct CasePage: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.records = try reader.repeated(1)
         self.next = try reader.optional(2)
+        self.isIncomplete = try reader.plain(380)
     }
 }
 
@@ -950,45 +975,6 @@ package enum StoredValue: Hashable, Sendable, ProtoMessage {
         case (.blob(let left4), .blob(let right4)): return left4 == right4
         default: return true
         }
-    }
-}
-
-/// Words that must follow each other in one text of a case. Create it with `init(phrase:)` or
-/// `terms(in:)`, which fold the words.
-package struct SearchTerm: Hashable, Sendable, ProtoMessage {
-    package var words: [String]
-    /// The national digits, if the term may be a phone number. They match any spelling of it.
-    package var number: String
-    /// True if the last word may be incomplete. That applies from four letters on.
-    package var isPrefix: Bool
-
-    package init(
-        words: [String] = [],
-        number: String = "",
-        isPrefix: Bool = false
-    ) {
-        self.words = words
-        self.number = number
-        self.isPrefix = isPrefix
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.isPrefix)
-        writer.plain(2, self.number)
-        writer.repeated(1, self.words)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.words = try reader.repeated(1)
-        self.number = try reader.plain(2)
-        self.isPrefix = try reader.plain(3)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.words.hasSameBytes(as: right.words) else { return false }
-        guard left.number.hasSameBytes(as: right.number) else { return false }
-        guard left.isPrefix == right.isPrefix else { return false }
-        return true
     }
 }
 

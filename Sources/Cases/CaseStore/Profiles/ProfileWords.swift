@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import WordMatch
 
 /// Splits a profile, or a search for one, into folded words.
 ///

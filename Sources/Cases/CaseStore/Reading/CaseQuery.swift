@@ -83,12 +83,6 @@ extension CaseQuery {
                 ?? true)
     }
 
-    /// True if the search scans the index of all case texts. A search within one customer's few
-    /// cases reads their records instead.
-    var looksThroughTexts: Bool {
-        words != nil && sort == .liveFirst && requesters.isEmpty && scope?.role != .requester
-    }
-
     /// True if the query's filters use only SQL columns, so that most case records need not be
     /// decoded. The exceptions are cases that were shared with another team, escalated to another
     /// team, or withdrawn by their requester.
@@ -96,7 +90,7 @@ extension CaseQuery {
 
     /// Like `isByColumns`, but allows a tag, which has an index.
     package var isByIndexes: Bool {
-        words == nil && scope?.onlyCase == nil && scope?.role != .requester
+        scope?.onlyCase == nil && scope?.role != .requester
     }
 
     /// True if the query names a customer, or a customer asks.

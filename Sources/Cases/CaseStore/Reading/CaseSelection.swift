@@ -273,7 +273,6 @@ struct CaseSelection {
     func admits(_ record: CaseRecord) -> Bool {
         if let actor = query.scope, !CaseMachine.maySee(actor, record) { return false }
         if case .stage(let stage, _) = part, record.stage != stage { return false }
-        if let words = query.words, !words.fit(record) { return false }
         guard let tag = query.tag else { return true }
         return record.tags.contains { $0.utf8.elementsEqual(tag.utf8) }
     }

@@ -1,8 +1,9 @@
 import CaseModel
 import Primitives
+import WordMatch
 
-/// Search terms. A case matches if every term is a substring of its title or of its customer's
-/// name, address or phone number. It also matches if the search text is its id.
+/// Parts of words, which a search finds beside its terms. A case matches if each part is in its
+/// title or in its customer's name, address or phone number, or if the search text is its id.
 package struct CaseWords: Hashable, Sendable {
     /// The search text as typed.
     package let text: String

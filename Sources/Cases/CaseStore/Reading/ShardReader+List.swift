@@ -54,9 +54,7 @@ extension ShardReader {
         var pages: [CasePage] = []
         for part in parts {
             guard let selection = CaseSelection(query, of: part) else { continue }
-            if let words = query.words, query.looksThroughTexts {
-                pages.append(try search(selection, words, limit: limit))
-            } else if let page = try walk(selection, limit: limit) {
+            if let page = try walk(selection, limit: limit) {
                 pages.append(page)
             } else {
                 pages.append(try lookUp(selection, limit: limit))

@@ -1,28 +1,18 @@
 import CaseModel
 import Primitives
 import ReplicaStore
+import WordMatch
 
 /// A search in the terms of one index file.
 struct IndexQuery {
-    /// A condition on a row's text: it has one of the patterns.
-    struct Check {
-        var patterns: [WordPattern]
-
-        /// Subtracts the bytes that it may have read from `bytesLeft`.
-        func passes(_ text: [UInt8], _ bytesLeft: inout Int) -> Bool {
-            bytesLeft -= text.count
-            return patterns.contains { $0.occurs(in: text) }
-        }
-    }
-
     /// The conditions in FTS5's syntax that it answers row by row.
     var parts: [String] = []
     /// The clause that leaves rows out. FTS5 takes it only after another condition.
     var exclusion = ""
-    /// The beginnings of too many words to list, each both in FTS5's syntax and as a check.
-    var prefixes: [(part: String, check: Check)] = []
+    /// The beginnings of too many words to list, each both in FTS5's syntax and as its term.
+    var prefixes: [(part: String, term: SearchTerm)] = []
     /// The index has no positions, so the order of words is checked in the row's text.
-    var phrases: [Check] = []
+    var phrases: [SearchTerm] = []
 }
 
 /// Translates a search into FTS5's queries.
@@ -34,55 +24,79 @@ extension IndexFile {
     typealias Candidate = (id: CaseID, hasPhrases: Bool)
 
     /// A prefix of fewer words is searched as their list. FTS5's own prefix query reads all its hits
-    /// before it returns the first: 7 ms for 28,000 rows.
-    static let expansionsMax = 32
+    /// before it returns the first: 7 ms for 28,000 rows. Listing a word costs as much as 500 hits.
+    static let expansionsMax = 8
     /// The maximum number of such queries in a search. Further prefixes are checked like phrases.
     private static let prefixQueriesMax = 2
     /// Reading rows is cheaper than a prefix query while one in this many has the prefix.
     private static let rowsPerHitMax = 8
 
-    func translate(_ query: TextQuery) throws(StoreError) -> IndexQuery {
-        func anyOf(_ words: [String]) -> String { "(\(words.joined(separator: " OR ")))" }
-        var result = IndexQuery(parts: query.labels.map { anyOf($0.map { Self.quoted($0.word) }) })
+    /// `labels` are further groups, of which each match has at least one label.
+    func translate(_ query: TextQuery, labels: [[IndexLabel]] = []) throws(StoreError) -> IndexQuery
+    {
+        let groups = query.labels + labels
+        var result = IndexQuery(parts: groups.map { Self.anyOf($0.map { Self.quoted($0.word) }) })
         for term in query.requiredTerms {
-            guard let last = term.words.last else { continue }
-            let number = term.number.isEmpty ? [] : [term.number]
-            func part(_ words: [String]) -> String { anyOf(words + number.map(Self.quoted)) }
-            func check(_ words: [String]) -> IndexQuery.Check {
-                let pattern = WordPattern(words, isPrefix: term.endsInPrefix)
-                return IndexQuery.Check(patterns: [pattern] + number.map { WordPattern([$0]) })
-            }
-            result.parts += term.words.dropLast().map { part([Self.quoted($0)]) }
-            if term.words.count > 1 { result.phrases.append(check(term.words)) }
-            if let words = term.endsInPrefix ? try expansions(of: last) : [last] {
-                result.parts.append(part(words.map(Self.quoted)))
-            } else if result.prefixes.count < Self.prefixQueriesMax {
-                result.prefixes.append((part([Self.quoted(last) + "*"]), check([last])))
-            } else {
-                result.phrases.append(check([last]))
-            }
+            let (listed, whole) = try conditions(of: term)
+            if let listed { result.parts.append(listed) }
+            let asksPrefix = listed != whole && result.prefixes.count < Self.prefixQueriesMax
+            if asksPrefix { result.prefixes.append((whole, term)) }
+            if term.isSequence || listed != whole && !asksPrefix { result.phrases.append(term) }
         }
         if !query.customerIdentities.isEmpty {
             let known = query.customerIdentities.map { Self.quoted(IndexLabel.requester($0).word) }
             for term in query.customer.prefix(TextQuery.termsMax) {
-                guard let last = term.words.last else { continue }
-                let words = term.endsInPrefix ? try expansions(of: last) : [last]
-                let end = anyOf(words?.map(Self.quoted) ?? [Self.quoted(last) + "*"])
-                let all = (term.words.dropLast().map(Self.quoted) + [end]).joined(
-                    separator: " AND "
-                )
-                let number = term.number.isEmpty ? [] : [Self.quoted(term.number)]
-                result.parts.append(anyOf([all] + number + known))
+                result.parts.append(Self.anyOf([try conditions(of: term).whole] + known))
             }
         }
         // The index knows no order of words, so it can't exclude a phrase.
-        let excluded = query.excluded.prefix(TextQuery.termsMax).filter { $0.words.count == 1 }
-        if !excluded.isEmpty {
-            result.exclusion = " NOT " + anyOf(excluded.flatMap(\.words).map(Self.quoted))
+        var excluded: [String] = []
+        for term in query.excluded.prefix(TextQuery.termsMax) where !term.isSequence {
+            for word in term.phrase.spellings.joined() {
+                excluded += try words(of: word) ?? word.forms
+            }
         }
+        if !excluded.isEmpty { result.exclusion = " NOT " + Self.anyOf(excluded.map(Self.quoted)) }
         // FTS5 walks a word's rows once for each time that it is named.
         result.parts = Set(result.parts).sorted()
         return result
+    }
+
+    /// Returns the condition that a row has all words of one of the term's spellings. `listed`
+    /// leaves out the words that need a prefix query, and is nil if it then allows any row.
+    private func conditions(
+        of term: SearchTerm
+    ) throws(StoreError) -> (listed: String?, whole: String) {
+        var (listed, whole): ([[String]], [[String]]) = ([], [])
+        for spelling in term.phrase.spellings {
+            var (known, all): ([String], [String]) = ([], [])
+            var seen: Set<WordPattern> = []
+            for word in spelling where seen.insert(word).inserted {
+                if let words = try words(of: word) {
+                    known.append(Self.anyOf(words.map(Self.quoted)))
+                    all.append(Self.anyOf(words.map(Self.quoted)))
+                } else {
+                    let prefix = Self.quoted(word.prefix ?? "") + "*"
+                    all.append(Self.anyOf(word.forms.map(Self.quoted) + [prefix]))
+                }
+            }
+            listed.append(known)
+            whole.append(all)
+        }
+        func text(_ spellings: [[String]]) -> String {
+            Self.anyOf(spellings.map { $0.joined(separator: " AND ") })
+        }
+        return (listed.contains(where: \.isEmpty) ? nil : text(listed), text(whole))
+    }
+
+    /// Returns the words that the pattern matches, or nil if too many begin with its prefix.
+    private func words(of pattern: WordPattern) throws(StoreError) -> [String]? {
+        guard let prefix = pattern.prefix else { return pattern.forms }
+        return try expansions(of: prefix).map { Set($0 + pattern.forms).sorted() }
+    }
+
+    private static func anyOf(_ parts: [String]) -> String {
+        "(\(parts.joined(separator: " OR ")))"
     }
 
     /// Keeps only the bytes that the tokenizer takes for one word, so no text can be syntax.
@@ -113,6 +127,26 @@ extension IndexFile {
         }
     }
 
+    /// Returns all cases in `rows` that have the words, in any order. Reads no text.
+    func allCandidates(
+        _ query: IndexQuery,
+        among rows: Range<Int64>,
+        in shard: ShardID
+    ) throws(StoreError) -> [CaseID] {
+        let all = (query.parts + query.prefixes.map(\.part)).joined(separator: " AND ")
+        let match = "(\(all))\(query.exclusion)"
+        return try file.read { db throws(StoreError) in
+            let select = try SQLConnection(db).statement(
+                "SELECT rowid FROM words WHERE words MATCH ? AND rowid >= ? AND rowid < ?",
+                [match, rows.lowerBound, rows.upperBound]
+            )
+            defer { select.reset() }
+            var ids: [CaseID] = []
+            while try select.step() { ids.append(try Self.id(select, in: shard)) }
+            return ids
+        }
+    }
+
     /// Returns the newest `limit` candidates in `rows`. Returns fewer, but at least one, if checking
     /// their texts uses up `bytesLeft`.
     func candidates(
@@ -125,7 +159,7 @@ extension IndexFile {
         try file.read { db throws(StoreError) in
             var (found, below): ([Candidate], Int64) = ([], rows.upperBound)
             /// Returns false if too few rows pass `checks` to go on.
-            func scan(_ parts: [String], _ checks: [IndexQuery.Check]) throws(StoreError) -> Bool {
+            func scan(_ parts: [String], _ checks: [SearchTerm]) throws(StoreError) -> Bool {
                 let all = "(\(parts.joined(separator: " AND ")))\(query.exclusion)"
                 let select = try SQLConnection(db).statement(
                     """
@@ -140,8 +174,9 @@ extension IndexFile {
                 while found.count < limit, bytesLeft > 0, try select.step() {
                     let (id, text) = (try Self.id(select, in: shard), select.bytes(1))
                     below = id.indexRow
-                    if checks.allSatisfy({ $0.passes(text, &bytesLeft) }) {
-                        found.append((id, query.phrases.allSatisfy { $0.passes(text, &bytesLeft) }))
+                    if checks.allSatisfy({ $0.occurs(inRow: text, &bytesLeft) }) {
+                        let hasAll = query.phrases.allSatisfy { $0.occurs(inRow: text, &bytesLeft) }
+                        found.append((id, hasAll))
                     } else if bytesLeft <= 0 {
                         found.append((id, false))
                     } else {
@@ -153,7 +188,7 @@ extension IndexFile {
             }
             // The prefixes for which FTS5 is slow are common, so the newest rows soon fill a page.
             let canScan = !query.parts.isEmpty || query.exclusion.isEmpty
-            if canScan, try scan(query.parts, query.prefixes.map(\.check)) { return found }
+            if canScan, try scan(query.parts, query.prefixes.map(\.term)) { return found }
             _ = try scan(query.parts + query.prefixes.map(\.part), [])
             return found
         }

@@ -34,7 +34,7 @@ final class IndexFile: Sendable {
     /// row's text instead.
     static let format = FileFormat(
         applicationID: 0x4361_4978,
-        version: 1,
+        version: 2,
         schema: """
             CREATE TABLE progress (
                 id INTEGER PRIMARY KEY CHECK (id = 1), position INTEGER NOT NULL,

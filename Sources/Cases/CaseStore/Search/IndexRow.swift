@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import WordMatch
 
 /// A case's row in the search index: its labels and its folded words, each between spaces.
 struct IndexRow {

@@ -13,33 +13,36 @@ extension ShardReader {
         _ query: TextQuery,
         textsMax: Int
     ) throws(StoreError) -> (records: [CaseRecord], isLimited: Bool) {
-        var filter = query.filter
+        let (ids, isLimited) = try ids(with: words, query.filter, textsMax: textsMax)
+        let lookups = try lookups(query.filter)
+        var records: [CaseRecord] = []
+        for id in ids.sorted(by: >)
+        where records.count <= query.limit && query.below.map({ id < $0 }) != false {
+            if let record = try record(id, query, lookups) { records.append(record) }
+        }
+        return (records, isLimited)
+    }
+
+    /// Returns the candidates of `recent(with:_:textsMax:)`, whoever may see them.
+    func ids(
+        with words: CaseWords,
+        _ list: CaseQuery,
+        textsMax: Int
+    ) throws(StoreError) -> (ids: Set<CaseID>, isLimited: Bool) {
+        var filter = list
         (filter.sort, filter.after) = (.liveFirst, nil)
-        let selections = [.live, .ended, .archived].compactMap { CaseSelection(filter, of: $0) }
         // A case is found by its id however old it is.
-        let named = CaseID(words.text)
-        var found = named.map { id in selections.indices.map { (id: id, selection: $0) } } ?? []
+        var found = Set([CaseID(words.text)].compactMap(\.self))
         var left = textsMax
-        for (index, selection) in selections.enumerated() {
+        for selection in [.live, .ended, .archived].compactMap({ CaseSelection(filter, of: $0) }) {
             let texts = try statement(selection.textSQL, selection.textValues)
             defer { texts.reset() }
             while left >= 0, try texts.step() {
                 left -= 1
                 let id = try texts.caseID(0)
-                if id != named, words.fit(id, texts.bytes(2)) { found.append((id, index)) }
+                if words.fit(id, texts.bytes(2)) { found.insert(id) }
             }
         }
-        var records: [CaseRecord] = []
-        for (id, index) in found.sorted(by: { $0.id > $1.id })
-        where records.count <= query.limit && query.below.map({ id < $0 }) != false {
-            let selection = selections[index]
-            let one = try statement(selection.oneSQL, selection.values)
-            defer { one.reset() }
-            one.bind(Int32(selection.values.count) + 1, id)
-            guard try one.step() else { continue }
-            let record = try one.value(0, as: CaseRecord.self)
-            if selection.admits(record), query.admits(record) { records.append(record) }
-        }
-        return (records, left < 0)
+        return (found, left < 0)
     }
 }

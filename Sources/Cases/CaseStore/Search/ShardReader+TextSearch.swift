@@ -1,6 +1,7 @@
 import CaseModel
 import Primitives
 import ReplicaStore
+import WordMatch
 
 extension TextQuery {
     /// The maximum number of terms of each kind.
@@ -13,7 +14,7 @@ extension TextQuery {
     }
 
     /// The index's rows that the dates and the cursor leave. An id tells when its case was created.
-    fileprivate func rows(in shard: ShardID, below: CaseID?) -> Range<Int64> {
+    func rows(in shard: ShardID, below: CaseID?) -> Range<Int64> {
         func row(_ time: Timestamp) -> Int64 {
             let since = max(time, CaseID.epoch).rawValue - CaseID.epoch.rawValue
             return min(since / CaseID.tickMilliseconds, 1 << 40) << 10
@@ -32,7 +33,7 @@ extension TextQuery {
             TextFold.fold(Array(one.utf8)) == TextFold.fold(Array(other.utf8))
         }
         let names =
-            customer.isEmpty && excluded.isEmpty ? [] : record.customerTexts.map(SearchWords.init)
+            customer.isEmpty && excluded.isEmpty ? [] : record.customerTexts.map { SearchWords($0) }
         let heads = excluded.isEmpty ? [] : names + [SearchWords(record.title)]
         return rows(in: record.id.shard, below: nil).contains(record.id.indexRow)
             && Set(tags).allSatisfy { tag in record.tags.contains { same($0, tag) } }
@@ -43,6 +44,18 @@ extension TextQuery {
             && Set(fields).allSatisfy { field in
                 record.fields.contains { same($0.name, field.key) && field.admits($0.value) }
             }
+    }
+}
+
+extension [SearchTerm] {
+    /// Returns the terms that none of the texts has.
+    func missing(in texts: [CaseText]) -> [SearchTerm] {
+        var missing = self
+        for text in texts where !missing.isEmpty {
+            let words = SearchWords(text.text)
+            missing.removeAll { $0.occurs(in: words) }
+        }
+        return missing
     }
 }
 
@@ -61,14 +74,14 @@ extension FieldTerm {
 /// Full-text search. The index names candidates; rights and filters come from the store.
 extension ShardReader {
     /// A table's filter, and its statement that reads one case.
-    private typealias Lookup = (selection: CaseSelection, one: PreparedStatement)
+    typealias Lookup = (selection: CaseSelection, one: PreparedStatement)
 
     /// The maximum number of candidates for one page (about 3 ms). All shards examine as many at
     /// once, and the service can only stop between such rounds.
     private static let candidatesMax = 512
     /// The limits for the changes that the index has not read yet (about 3 ms).
     private static let recentCasesMax = 32
-    private static let recentChangesMax = 256
+    static let recentChangesMax = 256
     private static let recentBytesMax = 2 * IndexBacklog.largeBytes
 
     /// Returns the next page of the cases that match, newest first. Only staff find anything.
@@ -82,12 +95,7 @@ extension ShardReader {
         }
         guard let index else { return TextPage(rebuiltSince: try state().shardTime) }
         let (limit, reach) = (Self.page(query.limit), index.reach)
-        var filter = query.filter
-        (filter.sort, filter.after) = (.createdDescending, nil)
-        var lookups: [Lookup] = []
-        for selection in [.archived, .all].compactMap({ CaseSelection(filter, of: $0) }) {
-            lookups.append((selection, try statement(selection.oneSQL, selection.values)))
-        }
+        let lookups = try lookups(query.filter)
         let rows = query.rows(in: index.shard, below: query.below)
         var page = try indexed(query, among: rows, lookups, index)
         let recent = try recent(query, among: rows, lookups, after: reach.followed)
@@ -106,6 +114,17 @@ extension ShardReader {
             page.rebuiltSince = min(since, try state().shardTime)
         }
         return page
+    }
+
+    /// Returns the statements that read one case if it passes the filter.
+    func lookups(_ list: CaseQuery) throws(StoreError) -> [Lookup] {
+        var filter = list
+        (filter.sort, filter.after) = (list.sort == .due ? .due : .createdDescending, nil)
+        var lookups: [Lookup] = []
+        for selection in [.archived, .all].compactMap({ CaseSelection(filter, of: $0) }) {
+            lookups.append((selection, try statement(selection.oneSQL, selection.values)))
+        }
+        return lookups
     }
 
     private func indexed(
@@ -164,13 +183,8 @@ extension ShardReader {
                 break
             }
             guard let record = try record(id, query, lookups) else { continue }
-            var missing = Array(query.terms.prefix(TextQuery.termsMax))
-            for text in try texts(of: record, bytesMax: IndexBacklog.largeBytes, cost: &bytes) {
-                guard !missing.isEmpty else { continue }
-                let words = SearchWords(text.text)
-                missing.removeAll { $0.occurs(in: words) }
-            }
-            if missing.isEmpty { page.records.append(record) }
+            let latest = try texts(of: record, bytesMax: IndexBacklog.largeBytes, cost: &bytes)
+            if query.terms.missing(in: latest).isEmpty { page.records.append(record) }
         }
         guard !isAll else { return page }
         page.behindSince = try sql.first("SELECT at FROM changes WHERE position = ?", position + 1)
@@ -181,7 +195,7 @@ extension ShardReader {
     }
 
     /// Returns the case if the caller may read it and it passes the filters.
-    private func record(
+    func record(
         _ id: CaseID,
         _ query: TextQuery,
         _ lookups: [Lookup]

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import WordMatch
 
 /// Finds the words that a supervisor wants to redact, as a reader would recognize them: without
 /// regard to letter case, accents, line breaks, quote marks and markup. The cost is linear for each

@@ -696,8 +696,9 @@ extension CaseClient {
         /// only. A word can be found about a second after it was written.
         /// - Parameters:
         ///   - query: Words, "quoted phrases" and filters, all of which must match. Any text is valid; only its first
-        ///     1,024 bytes count. Letter case and accents are ignored, and the last word may be the beginning
-        ///     of a word, as may one that ends in `*`. `-word` leaves out the cases that have the word.
+        ///     1,024 bytes count. Letter case and accents are ignored. Outside quotes, a word also matches
+        ///     its other English and Swedish forms, and the last word may be the beginning of a word, as may one
+        ///     that ends in `*`. `-word` leaves out the cases that have the word.
         ///     The filters are `from:`, `queue:`, `tag:`, `status:`, `priority:`, `channel:`, `assignee:`,
         ///     `after:`, `before:` and `on:` (the day of creation, as 2026-03-31), and `KEY:` for a custom
         ///     field. A value with spaces needs quotes.

@@ -103,7 +103,7 @@ struct CaseList: Component {
             """
     }
 
-    /// Says what the search has read, and how far back.
+    /// Says how far back the search has read, and whether cases may be missing.
     private var reach: HTML {
         let progress = content.reach.map { reach -> HTML in
             let since = Frame.time(reach.sinceMs, .short)
@@ -113,11 +113,9 @@ struct CaseList: Component {
                 : t.markup("Searched open cases back to \(since).")
             return #"<p class="soft">\#(words)</p>"#
         }
-        guard case .find = view.kind else { return progress ?? .nothing }
-        let scope = t(
-            "This list matches subjects and customers' names, addresses and phone numbers. It does not read messages."
-        )
-        return #"<p class="soft">\#(scope)</p>\#(progress)"#
+        guard content.isIncomplete else { return progress ?? .nothing }
+        let warning = t("Results may be incomplete: the search index is catching up.")
+        return #"<p class="soft">\#(warning)</p>\#(progress)"#
     }
 
     /// The form with which a supervisor reassigns all of an agent's cases.

@@ -52,6 +52,8 @@ struct Desk: Sendable {
         var nextPage: String
         /// The progress of a search that has not scanned all cases yet.
         var reach: ListReach?
+        /// True if the search index may lack some of the list's cases.
+        var isIncomplete = false
         var opened: Opened?
 
         /// The colleagues who can own cases.
@@ -125,6 +127,7 @@ struct Desk: Sendable {
             cases: page.lists.flatMap(\.cases),
             nextPage: list.nextPageToken,
             reach: list.reach,
+            isIncomplete: list.incomplete,
             opened: opened
         )
     }

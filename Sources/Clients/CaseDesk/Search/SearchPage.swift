@@ -55,7 +55,7 @@ struct SearchPage {
 
     private var saving: HTML? {
         guard !address.words.isEmpty || !address.chosen.isEmpty else { return nil }
-        let path = ViewForm.path(saving: address.asSaved(plainWords: found.words))
+        let path = ViewForm.path(saving: address.asSaved(now: session.now))
         return #"<a class="link" href="\#(path)" data-command>\#(t("Save as view"))</a>"#
     }
 
@@ -189,12 +189,6 @@ struct SearchPage {
         if hasMore {
             parts.append(
                 #"<p><a class="button" href="\#(address.path)&amp;from=\#(found.nextPageToken)" data-command>\#(t("Next page"))</a></p>"#
-            )
-        }
-        if found.partsLimited, !found.words.isEmpty {
-            let link = t("Find parts of words in older subjects and names")
-            parts.append(
-                #"<p><a class="link" href="\#(DeskView.find(found.words).path)">\#(link)</a></p>"#
             )
         }
         return parts

@@ -83,15 +83,8 @@ struct ViewForm {
             .select([("", t("Only me")), ("on", t("All staff"))]),
             hint: t("Everybody sees only the cases that they may read.")
         )
-        let words = t(
-            "This list matches subjects and customers' names, addresses and phone numbers. It does not read messages."
-        )
-        let warning = t(
-            "A view does not search messages, so it may have fewer cases than Search finds. Its words match only subjects and customers' details."
-        )
+        let words = t("As in Search: words in any message, phrases in quotes, and filters.")
         let parts: [HTML?] = [
-            form.values["words"].isEmpty
-                ? nil : #"<p class="warning">\#(Icon.warning.html())\#(warning)</p>"#,
             form.field(
                 "name",
                 t("Name"),

@@ -1,4 +1,5 @@
 import CaseClient
+import Foundation
 import WebPages
 
 /// The links above a list that save it as a view, or edit the view that it shows.
@@ -51,25 +52,18 @@ extension DeskView {
 }
 
 extension SearchAddress {
-    /// The search as a view without a name: its words, and the filters that a list has too.
-    /// `plainWords` are those outside quotes and filters.
-    func asSaved(plainWords: String) -> SavedView {
-        var filters = Dictionary(chosen.map { ($0.name, $0.value) }) { $1 }
-        for word in words.split(separator: " ") {
-            let pair = word.split(separator: ":", maxSplits: 1)
-            if pair.count == 2 {
-                filters[pair[0].lowercased()] = String(pair[1].filter { $0 != "\"" })
-            }
-        }
-        let status = filters["status"].flatMap { CaseStatus(label: $0) }
+    /// The search as a view without a name. The menus become its filters, and the typed text stays
+    /// as it is, so the view holds what the search finds.
+    func asSaved(now: Date) -> SavedView {
+        var rest = self
+        for choice in Choice.allCases where choice != .days { rest = rest.choosing(choice, "") }
+        let status = choices[.status].flatMap { CaseStatus(label: $0) }
         return SavedView(
             statuses: status.map { [$0] } ?? DeskView(.all).offeredStatuses,
-            priority: filters["priority"].flatMap { Priority(label: $0) },
-            queue: filters["queue"] ?? "",
-            owner: filters["assignee"] ?? "",
-            tag: filters["tag"] ?? "",
-            channel: filters["channel"].flatMap { CaseChannel(label: $0) },
-            words: plainWords,
+            queue: choices[.queue] ?? "",
+            owner: choices[.assignee] ?? "",
+            channel: choices[.channel].flatMap { CaseChannel(label: $0) },
+            words: rest.query(now: now),
             order: .createdDescending
         )
     }

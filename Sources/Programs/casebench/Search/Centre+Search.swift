@@ -56,9 +56,9 @@ extension Centre {
                 return true
             }
         }
-        let parts = [word(0), rare].map { part in
-            Probe.Variant(name: part) {
-                _ = try await client.cases.list(.with { $0.words = part }, options: agent.call)
+        let lists = [word(0), rare].map { words in
+            Probe.Variant(name: words) {
+                _ = try await client.cases.list(.with { $0.words = words }, options: agent.call)
                 return true
             }
         }
@@ -67,7 +67,7 @@ extension Centre {
             Probe(name: "search for an order or customer", limitMs: Self.searchMs, variants: known),
             Probe(name: "a customer's cases", limitMs: Self.searchMs, variants: customers),
             Probe(name: "completing a customer", limitMs: Self.searchMs, variants: completions),
-            Probe(name: "parts of titles in all cases", limitMs: nil, variants: parts),
+            Probe(name: "a list with words", limitMs: nil, variants: lists),
         ]
     }
 

@@ -102,11 +102,7 @@ struct ListCommand: SessionCommand {
 
     @OptionGroup var filter: FilterOptions
 
-    @Option(
-        help: """
-            Only with these words, or parts of words, in the title or in the customer's name, address or number; or a case's id.
-            """
-    )
+    @Option(help: "Only cases that this search finds, as in casectl search.")
     var find: String = ""
 
     @Option(
@@ -193,7 +189,7 @@ struct ListCommand: SessionCommand {
         )
         var oldest: Duration?
         var left = all ? Int.max : limit
-        var reach: ListReach?
+        var (reach, isIncomplete): (ListReach?, Bool) = (nil, false)
         var query = query
         if let view { query.fill(from: try await session.view(named: view)) }
         repeat {
@@ -207,6 +203,7 @@ struct ListCommand: SessionCommand {
                 try show(record, age, session, &table)
             }
             left -= page.cases.count
+            isIncomplete = isIncomplete || page.incomplete
             // Stop if the page token did not advance, to avoid an endless loop.
             if page.nextPageToken == query.pageToken { break }
             query.pageToken = page.nextPageToken
@@ -214,6 +211,9 @@ struct ListCommand: SessionCommand {
         } while left > 0 && !query.pageToken.isEmpty
         if session.format == .table { try Terminal.write(table.text) }
         if let reach, session.format == .table { Terminal.note("casectl: \(reach.text)") }
+        if isIncomplete {
+            Terminal.note("casectl: the list may be incomplete: the search index is catching up")
+        }
         session.noteAge(oldest)
     }
 

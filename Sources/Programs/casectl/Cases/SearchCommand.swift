@@ -110,9 +110,6 @@ extension SearchResponse {
         if incomplete {
             lines.append("the results may be incomplete: the search index is catching up")
         }
-        if partsLimited, hits.isEmpty {
-            lines.append("for parts of words in older titles and names: casectl case list --find")
-        }
         return lines
     }
 }

@@ -56,7 +56,7 @@ struct ViewCommand: AsyncParsableCommand {
         @Option(help: "Only cases that arrived through this channel.")
         var channel: String?
 
-        @Option(help: "Only with these words in the title or the customer's details.")
+        @Option(help: "Only cases that this search finds, as in casectl search.")
         var find: String?
 
         @Option(help: "work (default), newest, oldest, updated or due.")

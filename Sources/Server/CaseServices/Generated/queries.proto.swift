@@ -323,19 +323,24 @@ package struct FindWords: Hashable, Sendable, ProtoMessage {
 /// Reads one shard's part of a case list.
 package struct ListCases: Hashable, Sendable, ProtoMessage {
     package var query: CaseQuery
+    package var search: ListSearch?
 
     package init(
-        _ query: CaseQuery
+        _ query: CaseQuery,
+        search: ListSearch? = nil
     ) {
         self.query = query
+        self.search = search
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(380, self.search)
         writer.plain(1, self.query)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.query = try reader.plain(1)
+        self.search = try reader.optional(380)
     }
 }
 
@@ -632,19 +637,25 @@ package struct ReadHits: Hashable, Sendable, ProtoMessage {
 /// Counts the cases in one shard that match each query.
 package struct CountCases: Hashable, Sendable, ProtoMessage {
     package var queries: [CaseQuery]
+    /// Lists that have a search. Their counts follow those of `queries`.
+    package var searches: [ListCases]
 
     package init(
-        _ queries: [CaseQuery] = []
+        _ queries: [CaseQuery] = [],
+        searches: [ListCases] = []
     ) {
         self.queries = queries
+        self.searches = searches
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(380, self.searches)
         writer.repeated(1, self.queries)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.queries = try reader.repeated(1)
+        self.searches = try reader.repeated(380)
     }
 }
 

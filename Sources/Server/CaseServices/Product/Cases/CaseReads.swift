@@ -294,20 +294,19 @@ extension GetRawMessage: CaseRead {
 }
 
 extension CountCases: ShardQuery {
-    func read(_ shard: ShardReader) throws -> [UInt64] { try shard.counts(queries) }
+    func read(_ shard: ShardReader) throws -> [UInt64] {
+        try shard.counts(queries) + searches.map { try shard.count($0.query, $0.search) }
+    }
 }
 
 extension ListCases: ShardQuery {
     /// Returns a page of at most `PageBudget.bytesMax`, so that it fits into one message.
     func read(_ shard: ShardReader) throws -> CasePage {
-        var page = try shard.list(query)
+        var page = try shard.list(query, search)
         var budget = PageBudget(itemsMax: max(1, page.records.count))
         let fitting = page.records.prefix { budget.take($0.pageBytes) }
         if fitting.count < page.records.count, let last = fitting.last {
-            page = CasePage(
-                records: Array(fitting),
-                next: CaseSortKey(of: last, in: query.sort)
-            )
+            (page.records, page.next) = (Array(fitting), CaseSortKey(of: last, in: query.sort))
         }
         return page
     }

@@ -34,7 +34,7 @@ struct ListService: Sendable {
         cases.context.answering(reply) { actor throws(WireError) in
             try CasesService.requireReader(actor)
             guard !request.lists.isEmpty else { throw WireError.invalid("lists", "is required") }
-            let queries = try request.lists.map { list throws(WireError) in
+            let lists = try request.lists.map { list throws(WireError) -> ListCases in
                 let query = try cases.context.query(list, actor)
                 guard !query.statuses.contains(.archived), !query.statuses.contains(.deleted) else {
                     throw WireError.invalid(
@@ -42,18 +42,26 @@ struct ListService: Sendable {
                         "archived and deleted cases can't be counted"
                     )
                 }
-                return query
+                return ListCases(query, search: cases.context.search(of: list, for: actor))
             }
-            let context = cases.context
-            let consistency = context.consistency(reply.context, context.shards)
-            context.queryAll(CountCases(queries), consistency, for: reply.context) { result in
-                reply.answer(result, metadata: consistency.guidance) { shards in
-                    .with {
-                        $0.counts = queries.indices.map { index in
-                            shards.reduce(0) { $0 + $1[index] }
-                        }
-                    }
+            cases.context.withProfiles(lists, for: actor, reply) { sum($0, reply) }
+        }
+    }
+
+    private func sum(_ lists: [ListCases], _ reply: MessageReply<CountResponse>) {
+        let context = cases.context
+        let consistency = context.consistency(reply.context, context.shards)
+        let plain = lists.indices.filter { lists[$0].search == nil }
+        let searched = lists.indices.filter { lists[$0].search != nil }
+        let count = CountCases(plain.map { lists[$0].query }, searches: searched.map { lists[$0] })
+        context.queryAll(count, consistency, for: reply.context) { result in
+            reply.answer(result, metadata: consistency.guidance) { shards in
+                var response = CountResponse()
+                response.counts = lists.map { _ in 0 }
+                for (place, index) in (plain + searched).enumerated() {
+                    response.counts[index] = shards.reduce(0) { $0 + $1[place] }
                 }
+                return response
             }
         }
     }
@@ -64,42 +72,51 @@ struct ListService: Sendable {
             try CasesService.requireReader(actor)
             var query = try cases.context.query(request, actor)
             if request.statuses.isEmpty, !request.isOfWork { query.statuses.append(.archived) }
-            let deadline = NIODeadline.now() + .milliseconds(Self.searchMilliseconds)
-            pages(query, [], by: deadline, reply) { [query, cases] page, consistency in
-                let state = cases.context.system.machine.version.state
-                reply.complete(
-                    ListResponse.with {
-                        $0.cases = page.records.map { Case(row: $0, for: actor, state) }
-                        guard let next = page.next else { return }
-                        $0.nextPageToken = Self.token(next, query.sort)
-                        if query.sort == .liveFirst { $0.reach = ListReach(next) }
-                    },
-                    metadata: consistency.guidance
-                )
-            }
+            let list = ListCases(query, search: cases.context.search(of: request, for: actor))
+            cases.context.withProfiles([list], for: actor, reply) { answer($0[0], actor, reply) }
+        }
+    }
+
+    private func answer(_ list: ListCases, _ actor: Actor, _ reply: MessageReply<ListResponse>) {
+        let query = list.query
+        let deadline = NIODeadline.now() + .milliseconds(Self.searchMilliseconds)
+        pages(list, [], by: deadline, reply) { [cases] page, consistency in
+            let state = cases.context.system.machine.version.state
+            reply.complete(
+                ListResponse.with {
+                    $0.cases = page.records.map { Case(row: $0, for: actor, state) }
+                    $0.incomplete = page.isIncomplete
+                    guard let next = page.next else { return }
+                    $0.nextPageToken = Self.token(next, query.sort)
+                    if query.sort == .liveFirst { $0.reach = ListReach(next) }
+                },
+                metadata: consistency.guidance
+            )
         }
     }
 
     /// Fetches pages until the limit or the deadline is reached. Shards return a short page when
     /// they have scanned many cases and found few matches.
     private func pages(
-        _ query: CaseQuery,
+        _ list: ListCases,
         _ found: [CaseRecord],
         by deadline: NIODeadline,
         _ reply: MessageReply<ListResponse>,
         _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
     ) {
-        page(query, isWhole: !query.isByIndexes, reply) { [self] page, consistency in
+        let query = list.query
+        page(list, isWhole: !query.isByIndexes, reply) { [self] page, consistency in
             let found = found + page.records
             let remaining = query.limit - page.records.count
             let bytes = found.reduce(0) { $0 + $1.pageBytes }
             let isTime = NIODeadline.now() < deadline && bytes < Self.searchBytesMax
             guard let next = page.next, remaining > 0, isTime, !reply.context.isCancelled else {
-                return done(CasePage(records: found, next: page.next), consistency)
+                var all = page
+                all.records = found
+                return done(all, consistency)
             }
-            var rest = query
-            rest.after = next
-            rest.limit = remaining
+            var rest = list
+            (rest.query.after, rest.query.limit) = (next, remaining)
             pages(rest, found, by: deadline, reply, done)
         }
     }
@@ -108,26 +125,27 @@ struct ListService: Sendable {
     /// first asked for only a fraction of a page. If that is not enough to fill the page, each
     /// shard is asked again for a full page.
     private func page(
-        _ query: CaseQuery,
+        _ list: ListCases,
         isWhole: Bool,
         _ reply: MessageReply<ListResponse>,
         _ done: @escaping @Sendable (CasePage, ReadConsistency) -> Void
     ) {
         let context = cases.context
         let consistency = context.consistency(reply.context, context.shards)
-        var part = query
+        let query = list.query
+        var part = list
         if !isWhole {
             let share = query.limit / context.shards.count
-            part.limit = min(query.limit, share * 2 + Self.shareReserve)
+            part.query.limit = min(query.limit, share * 2 + Self.shareReserve)
         }
-        context.queryAll(ListCases(part), consistency, for: reply.context) { [self] result in
+        context.queryAll(part, consistency, for: reply.context) { [self] result in
             switch result {
             case .success(let pages):
                 let page = Self.merge(pages, query.sort, limit: query.limit)
                 guard page.records.count < query.limit, page.next != nil, !isWhole else {
                     return done(page, consistency)
                 }
-                self.page(query, isWhole: true, reply, done)
+                self.page(list, isWhole: true, reply, done)
             case .failure(let error): reply.fail(RPCStatus(error))
             }
         }
@@ -174,7 +192,8 @@ struct ListService: Sendable {
         var budget = PageBudget(itemsMax: limit)
         let taken = items.prefix { budget.take($0.record.pageBytes) }
         let next = items.count > taken.count ? taken.last?.key : bound
-        return CasePage(records: taken.map(\.record), next: next)
+        let isIncomplete = pages.contains(where: \.isIncomplete)
+        return CasePage(records: taken.map(\.record), next: next, isIncomplete: isIncomplete)
     }
 }
 
@@ -318,9 +337,8 @@ extension ServiceContext {
             guard actor.role != .requester else { throw RequestError("in_call", "is for staff") }
             query.isInCall = true
         }
-        if !request.words.isEmpty {
-            guard actor.role != .requester else { throw RequestError("words", "is for staff") }
-            query.words = CaseWords(request.words)
+        guard request.words.isEmpty || actor.role != .requester else {
+            throw RequestError("words", "is for staff")
         }
         guard !request.tag.isEmpty else { return }
         guard actor.role != .requester else { throw RequestError("tag", "is for staff") }

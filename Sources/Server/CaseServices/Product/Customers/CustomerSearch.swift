@@ -3,6 +3,7 @@ import CaseDirectory
 import CaseModel
 import CaseStore
 import Primitives
+import WordMatch
 
 /// Finds customers by what somebody has begun to type.
 extension CustomerService {
@@ -60,7 +61,7 @@ extension CustomerService {
             SearchParts(query: query, words: words, textsMax: share)
         )
         let latest = scans.flatMap(\.page.records)
-        query.customer = SearchTerm.terms(in: words.text, endsInPrefix: true)
+        query.customer = SearchTerm.terms(in: words.text, isStemmed: false, endsInPrefix: true)
         guard scans.contains(where: \.isLimited), !query.customer.isEmpty,
             latest.count(where: words.fitCustomer) < Self.foundMax
         else { return latest }

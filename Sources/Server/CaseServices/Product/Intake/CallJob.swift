@@ -122,9 +122,9 @@ struct CallJob: Sendable {
         }
         if let found = name(cases) { return found }
         // The number may stand on a case that began as an email. Only a search finds that.
-        var query = Self.latestCases
-        query.words = CaseWords(number)
-        return name(Self.newestFirst(try await context.queryAll(ListCases(query)))) ?? ""
+        let query = TextQuery(filter: Self.latestCases, customer: SearchTerm.terms(in: number))
+        let found = try await context.queryAll(SearchTexts(query)).flatMap(\.records)
+        return name(found.sorted { $0.id > $1.id }) ?? ""
     }
 
     // MARK: Commands

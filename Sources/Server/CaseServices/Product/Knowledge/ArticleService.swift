@@ -7,6 +7,7 @@ import Glibc
 import Primitives
 import RPC
 import RPCServer
+import WordMatch
 
 /// Implements `casecluster.v1.Knowledge`. The system group decides who may change an article.
 struct ArticleService: Sendable {

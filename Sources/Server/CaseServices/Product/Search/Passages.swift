@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseStore
+import WordMatch
 
 /// Finds a search's terms in the texts of one case, and cuts the passages that show them. Pure.
 struct Passages {

@@ -5,6 +5,7 @@ import CaseModel
 import CaseStore
 import Primitives
 import Translations
+import WordMatch
 
 /// A typed query, translated into the conditions that shards check.
 ///
@@ -40,8 +41,6 @@ struct SearchPlan {
     private static let suggestionsMax = 32
 
     private(set) var query: TextQuery
-    /// The values of `from:` as typed, in the order of `query.customer`.
-    private(set) var customers: [String] = []
     /// The words outside quotes and filters, as typed.
     private(set) var words = ""
     private(set) var unknownFilters: [String] = []
@@ -55,10 +54,13 @@ struct SearchPlan {
     init(_ text: String, for caller: Actor, in state: SystemState) {
         (self.caller, self.state) = (caller, state)
         query = TextQuery(filter: CaseQuery(scope: caller))
-        var (loose, beginnings): ([String], [[String]]) = ([], [])
+        var loose: [String] = []
         for part in SearchSyntax.parts(of: text) where part != .init(value: "AND") {
             if part.isNegated, part.key == nil {
-                query.excluded += [SearchTerm(phrase: part.value)].compactMap { $0 }
+                guard query.excluded.count < TextQuery.termsMax else { continue }
+                let term =
+                    part.isQuoted ? SearchTerm(phrase: part.value) : SearchTerm(word: part.value)
+                if let term { query.excluded.append(term) }
                 continue
             }
             if !part.isNegated, let key = part.key, addFilter(key, part) { continue }
@@ -67,14 +69,11 @@ struct SearchPlan {
             }
             guard part.isQuoted else {
                 if part.text.hasSuffix("*"), part.text.dropLast().last?.isLetter == true,
-                    let term = SearchTerm(phrase: part.text, isPrefix: true)
+                    SearchTerm(phrase: part.text, isPrefix: true)?.endsInPrefix == false
                 {
-                    beginnings.append(term.words)
-                    if !term.endsInPrefix { unsupported.append(part.text) }
-                    loose.append(String(part.text.dropLast()))
-                } else {
-                    loose.append(part.text)
+                    unsupported.append(part.text)
                 }
+                loose.append(part.text)
                 continue
             }
             if let key = part.key { loose.append(key) }
@@ -82,13 +81,10 @@ struct SearchPlan {
             query.terms.append(phrase)
             hasPhrase = true
         }
-        words = loose.joined(separator: " ")
-        for var term in SearchTerm.terms(in: words, endsInPrefix: true) {
-            if beginnings.contains(term.words) { term.isPrefix = true }
-            query.terms.append(term)
-        }
+        words = loose.map { $0.count > 1 && $0.hasSuffix("*") ? String($0.dropLast()) : $0 }
+            .joined(separator: " ")
+        query.terms += SearchTerm.terms(in: loose.joined(separator: " "), endsInPrefix: true)
         query.terms = Array(query.terms.prefix(TextQuery.termsMax))
-        query.excluded = Array(query.excluded.prefix(TextQuery.termsMax))
         // The index finds the cases that wait for an owner by their status.
         if query.isUnassigned, query.filter.statuses.isEmpty {
             query.filter.statuses = [.new, .escalated]
@@ -103,6 +99,16 @@ struct SearchPlan {
 
     /// The words that may also be parts of a title, name or number. A phrase asks for whole words.
     var parts: CaseWords? { words.isEmpty || hasPhrase ? nil : CaseWords(words) }
+
+    /// Returns this search as that of a list.
+    func ofList(shardCount: Int) -> ListSearch {
+        var search = query
+        // The list checks the caller's rights, and may be the trash.
+        search.filter.scope = nil
+        if search.filter.statuses.isEmpty { search.filter.statuses = CaseStatus.allCases }
+        let share = SearchService.partsMax / shardCount
+        return ListSearch(query: search, words: parts, textsMax: share)
+    }
 
     /// Returns false if the pair is no filter.
     private mutating func addFilter(_ key: String, _ part: SearchSyntax.Part) -> Bool {
@@ -164,10 +170,7 @@ struct SearchPlan {
         }
         switch filter {
         case .from:
-            return take(SearchTerm(phrase: value, isPrefix: true)) { term in
-                query.customer.append(term)
-                customers.append(value)
-            }
+            return take(SearchTerm(phrase: value, isPrefix: true)) { query.customer.append($0) }
         case .tag: return take(value.isEmpty ? nil : value) { query.tags.append($0) }
         case .queue:
             let queue =

@@ -47,7 +47,7 @@ struct SearchService: Sendable {
         var query = plan.query
         query.limit = request.pageSize == 0 ? Self.pageDefault : Int(request.pageSize)
         query.below = try cursor(request.pageToken)
-        query.customerIdentities = try await requesters(namedBy: plan, actor)
+        query.customerIdentities = try await context.requesters(namedBy: query.customer, for: actor)
         var response = SearchResponse.with {
             ($0.unknownFilters, $0.suggestedFilters) = (plan.unknownFilters, plan.suggestedFilters)
             $0.unsupported = plan.unsupported
@@ -76,23 +76,6 @@ struct SearchService: Sendable {
             response.searchedSinceMs = (next.madeAt.rawValue / hour + 1) * hour
         }
         return response
-    }
-
-    /// Returns the requesters of the profiles that every `from:` names.
-    private func requesters(namedBy plan: SearchPlan, _ actor: Actor) async throws -> [PrincipalID]
-    {
-        guard plan.customers.count <= Self.profileFiltersMax else { return [] }
-        var common: [PrincipalID]?
-        for (text, term) in zip(plan.customers, plan.query.customer) {
-            let named = try await context.requesters(
-                withProfile: text,
-                term,
-                for: actor,
-                limit: Self.profilesMax
-            )
-            common = common?.filter(named.contains) ?? named
-        }
-        return common ?? []
     }
 
     private func cursor(_ token: String) throws(WireError) -> CaseID? {
@@ -192,6 +175,58 @@ struct SearchService: Sendable {
                 if let id = answer.unread { unread.append(id) }
             }
             return (hits, unread.max())
+        }
+    }
+}
+
+extension ServiceContext {
+    /// Returns the requesters of the profiles that every `from:` names.
+    fileprivate func requesters(
+        namedBy terms: [SearchTerm],
+        for actor: Actor
+    ) async throws -> [PrincipalID] {
+        guard terms.count <= SearchService.profileFiltersMax else { return [] }
+        var common: [PrincipalID]?
+        for term in terms {
+            let named = try await requesters(
+                withProfile: term.text,
+                term,
+                for: actor,
+                limit: SearchService.profilesMax
+            )
+            common = common?.filter(named.contains) ?? named
+        }
+        return common ?? []
+    }
+
+    /// Returns the search in a list's `words`, if it has any.
+    func search(of list: ListRequest, for actor: Actor) -> ListSearch? {
+        guard !list.words.isEmpty else { return nil }
+        let plan = SearchPlan(list.words, for: actor, in: system.machine.version.state)
+        return plan.ofList(shardCount: shards.count)
+    }
+
+    /// Passes on the lists with the profiles that their searches name by `from:`. It needs no task
+    /// unless one does.
+    func withProfiles<Response>(
+        _ lists: [ListCases],
+        for actor: Actor,
+        _ reply: MessageReply<Response>,
+        _ done: @escaping @Sendable ([ListCases]) -> Void
+    ) {
+        guard lists.contains(where: { $0.search?.query.customer.isEmpty == false }) else {
+            return done(lists)
+        }
+        Task {
+            var named = lists
+            do {
+                for (index, list) in lists.enumerated() {
+                    guard let terms = list.search?.query.customer else { continue }
+                    let found = try await requesters(namedBy: terms, for: actor)
+                    named[index].search?.query.customerIdentities = found
+                }
+                done(named)
+            } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
         }
     }
 }

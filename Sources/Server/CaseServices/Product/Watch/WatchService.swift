@@ -178,7 +178,7 @@ final class WatchService: ShardListener {
         guard !request.mentionsMe else { throw .invalid("list.mentions_me", "can't be watched") }
         let query = try context.query(request, actor)
         guard query.isByColumns, query.updatedSince == nil, query.channel == nil,
-            request.order == nil,
+            request.order == nil, request.words.isEmpty,
             request.pageSize == 0, request.pageToken.isEmpty
         else {
             let reason = "takes no order, page, tag, channel, words or time"

@@ -50,8 +50,6 @@ import Testing
         query.priorities = maybe([[.urgent], [.low, .high]], &random) ?? []
         query.tag = Int.random(in: 0..<3, using: &random) == 0 ? "vip" : nil
         query.updatedSince = maybe([noon + .days(3)], &random)
-        let words = ["kim", "LIGHT example", "title 7", "Title", "nobody"]
-        query.words = maybe(words, &random).map { CaseWords($0) }
         return query
     }
 
@@ -71,12 +69,6 @@ import Testing
                 return false
             }
             let requester = record.requester.principal
-            let text = "\(record.title) \(record.requester.name) \(record.requester.address)"
-            if let words = query.words?.text.lowercased().split(separator: " "),
-                !words.allSatisfy({ text.lowercased().contains($0) })
-            {
-                return false
-            }
             return query.queue.map { $0 == record.queue } ?? true
                 && query.team.map { $0 == record.team } ?? true
                 && query.owner.map { $0 == record.owner } ?? true
@@ -221,7 +213,6 @@ import Testing
         var query = CaseQuery(scope: People.boss)
         query.needsHelpIn = QueueList([People.queue.id])
         query.isUnread = true
-        query.words = CaseWords("lamp")
         #expect(try CaseQuery(decoding: query.encodedBytes) == query)
     }
 
@@ -326,7 +317,6 @@ import Testing
         // index.
         var search = CaseQuery(scope: People.anna)
         search.sort = .liveFirst
-        search.words = CaseWords("lamp")
         for part in [CaseSelection.Part.live, .ended, .archived] {
             let all = try #require(CaseSelection(search, of: part))
             let texts = try plan(all.textSQL)

@@ -1,5 +1,6 @@
 import CaseModel
 import Primitives
+import ReplicaStore
 import TestTraits
 import Testing
 
@@ -43,7 +44,7 @@ import Testing
         try fixture.catchUp()
         #expect(try fixture.find("7399", as: People.anna) == new + old.reversed())
         #expect(try fixture.find("order-7399", as: People.anna) == [old[1]])
-        let many = Array(repeating: SearchTerm(words: ["7399"], isPrefix: true), count: 3)
+        let many = SearchTerm.terms(in: "7399* (7399* [7399*", endsInPrefix: true)
         #expect(try fixture.find("", as: People.anna) { $0.terms = many } == new + old.reversed())
     }
 
@@ -63,8 +64,9 @@ import Testing
         try fixture.create(["near or not"])
         try fixture.catchUp()
         #expect(try fixture.find("NEAR( OR \"NOT* ^").count == 1)
-        for word in ["", "\"", "a b", "a\" OR \"near", "text:x", "\0"] {
-            #expect(try fixture.find("") { $0.terms = [SearchTerm(words: [word])] }.isEmpty)
+        for text in ["a b", "a\" OR \"near", "text:x", "a\0"] {
+            let term = try #require(SearchTerm(phrase: text))
+            #expect(try fixture.find("") { $0.terms = [term] }.isEmpty)
         }
     }
 
@@ -100,6 +102,46 @@ import Testing
         #expect(try fixture.find("") { $0.customer = SearchTerm.terms(in: "lee") }.count == 1)
         #expect(try fixture.find("") { $0.customer = SearchTerm.terms(in: "light") }.isEmpty)
         #expect(try fixture.find("light", as: People.kim).isEmpty, "only staff search")
+    }
+
+    /// More than a thousand candidates take other paths than a few.
+    @Test(arguments: [6, 1_100]) func aListHoldsWhatItsSearchFindsInItsOwnOrder(count: Int) throws {
+        let texts = (0..<count).map {
+            $0 % 50 == 1 ? "hay" : $0 == 2 ? "refund, denied" : "refunded"
+        }
+        var ids: [CaseID] = []
+        for start in stride(from: 0, to: count, by: 500) {
+            fixture.shard.log.now = fixture.shard.log.now + .seconds(60)
+            ids += try fixture.create(Array(texts[start...].prefix(500)))
+        }
+        try fixture.shard.succeed(People.boss, .close(notes: "done"), on: ids[4])
+        try fixture.shard.archive(before: fixture.shard.log.now + .seconds(1))
+        try fixture.catchUp()
+        // The index has not read this note.
+        try fixture.shard.succeed(People.anna, .note("refunds"), on: ids[1])
+        let wanted = Set(ids.indices.filter { texts[$0] == "refunded" || $0 == 1 }.map { ids[$0] })
+        var text = TextQuery(filter: CaseQuery(scope: nil), terms: SearchTerm.terms(in: "refund"))
+        text.excluded = SearchTerm.terms(in: "denied")
+        func listed(_ first: CaseQuery, _ search: ListSearch? = nil) throws -> [CaseID] {
+            var (query, found): (CaseQuery, [CaseID]) = (first, [])
+            repeat {
+                let asked = query
+                let page = try fixture.shard.store.read(with: fixture.index) {
+                    reader throws(StoreError) in try reader.list(asked, search)
+                }
+                (found, query.after) = (found + page.records.map(\.id), page.next)
+            } while query.after != nil
+            return found
+        }
+        let few: [CaseSort] = [.created, .updatedDescending, .work]
+        for sort in [.createdDescending, .liveFirst] + (count < 100 ? few : []) {
+            var query = CaseQuery(scope: People.anna, sort: sort, limit: count < 100 ? 2 : 1_000)
+            let all = try listed(query)
+            let search = ListSearch(query: text, textsMax: 0)
+            #expect(try listed(query, search) == all.filter(wanted.contains), "\(sort)")
+            query.scope = People.sven
+            #expect(try listed(query, search).isEmpty, "another team's agent")
+        }
     }
 
     @Test func pagesGiveEachCaseOnceNewestFirst() throws {
