@@ -135,17 +135,12 @@ private struct Turn: Equatable {
                 silent.append(try await centre.ask("cai", dark, header))
             }
 
-            // A form's address was only typed, so its email has no word of the visitor's.
-            let form: JSON = [
-                "form": true, "address": "dan@else.example", "name": "Pills", "subject": "Pills",
-            ]
-            try await node.set("automatic-mails", to: "1")
-            let sent = try await node.beginChat("\(dark). Buy pills.", form).id
-            let email = try await outbox.email { _ in true }
-            check(email.text, has: fuse.title)
-            check((email.text + email.subject + email["To"]).lowercased(), lacks: "pills")
-            check(try await centre.show(sent)["status"], is: "new")
+            let form: JSON = ["form": true, "address": "victim@else.example"]
             silent.append(try await node.beginChat(dark, form).id)
+            try await node.set("automatic-mails", to: "1")
+            _ = try await centre.ask("loop", dark)
+            check(try await outbox.email { _ in true }.recipient, is: "loop@kund.example")
+            silent.append(try await centre.ask("loop", dark))
 
             try await centre.ctl("trigger add Quiet --word quiet --no-acknowledgement")
             silent.append(try await centre.ask("eli", "\(dark). Be quiet."))

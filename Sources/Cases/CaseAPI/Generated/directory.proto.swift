@@ -1122,7 +1122,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.helpers }
         _modify { Box.makeUnique(&box); yield &box.value.helpers }
     }
-    /// If true, the built-in AI agent offers articles: in the acknowledgement of a new email or form,
+    /// If true, the built-in AI agent offers articles: in the acknowledgement of a new email,
     /// and in a new chat, which it has until it escalates.
     public var aiAgent: Bool {
         get { box.value.aiAgent }

@@ -69,8 +69,8 @@ private struct QueueOptions: EntryOptions {
     @Flag(
         inversion: .prefixedNo,
         help: """
-            Let the built-in AI agent offer articles: in the acknowledgement of new emails and \
-            forms, and as the first reply in a chat.
+            Let the built-in AI agent offer articles: in the acknowledgement of a new email, \
+            and as the first reply in a chat.
             """
     )
     var aiAgent: Bool?

@@ -124,7 +124,7 @@ extension SettingsData {
             t("Let the AI agent offer articles"),
             \.aiAgent,
             hint: t(
-                "Emails and forms get up to three articles in their acknowledgement, and go to your agents as usual. In a chat it replies first, and escalates unless the visitor says that an article helped."
+                "Emails get up to three articles in their acknowledgement, and go to your agents as usual. In a chat it replies first, and escalates unless the visitor says that an article helped."
             )
         )
     }

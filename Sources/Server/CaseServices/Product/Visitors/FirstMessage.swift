@@ -54,7 +54,7 @@ struct FirstMessage {
         )
     }
 
-    /// Returns the case to create.
+    /// Returns the case to create. It has no acknowledgement, because the address may be anybody's.
     func newCase(signed identity: SignedIdentity?) throws(WireError) -> NewCase {
         var requester = Requester(
             principal: visitor,

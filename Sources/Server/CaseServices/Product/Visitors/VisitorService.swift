@@ -98,9 +98,12 @@ struct VisitorService: Sendable {
             var new = admitted.new
             // The setting `visitor-cases` counts the case itself.
             try context.chargeStorage(bytes: request.encodedBytes.count, to: .stranger(at: network))
-            let outcome = await context.runTriggers(on: &new)
+            await context.runTriggers(on: &new)
             new.spam = admitted.spam ?? new.spam
-            try await offerArticles(in: &new, for: first.request, outcome.acknowledgement)
+            if !request.form {
+                let line = new.firstMessage
+                await context.consultAssistant(on: &new, saying: line.text, language: line.language)
+            }
             var command = context.command(
                 Self.intake(isForm: request.form, from: network),
                 target: nil,
@@ -119,32 +122,6 @@ struct VisitorService: Sendable {
                 .text(context.tokenSeal)
         }
         return receipt
-    }
-
-    /// Gives a new chat to the AI agent, or puts its articles into an acknowledgement of a form. That
-    /// email holds none of the visitor's words, because the address may be anybody's.
-    private func offerArticles(
-        in new: inout NewCase,
-        for request: BeginRequest,
-        _ choice: TriggerOutcome.Acknowledgement?
-    ) async throws {
-        let (text, language) = (new.firstMessage.text, new.firstMessage.language)
-        guard request.form else {
-            return await context.consultAssistant(on: &new, saying: text, language: language)
-        }
-        guard context.system.machine.state.mailFacts != nil, choice != .withheld,
-            let uri = ContactURI.mail(new.requester.address)
-        else { return }
-        let words = request.subject.isEmpty ? text : NewCase.question(titled: new.title, text)
-        await context.consultAssistant(on: &new, saying: words, language: language)
-        guard new.offersArticles, try await context.allowsAcknowledgement(to: uri) else { return }
-        var template: String?
-        if case .savedReply(let own)? = choice { template = own }
-        new.acknowledgement = await context.acknowledgementText(
-            template,
-            for: new,
-            language: language
-        )
     }
 
     @Sendable private func prepareUploads(

@@ -26,7 +26,7 @@ extension NewCase {
 extension ServiceContext {
     /// Lets the built-in AI agent look at a case that is about to be created, after its triggers.
     ///
-    /// An email or a form gets the articles for its acknowledgement. A chat becomes the AI agent's
+    /// An email gets the articles for its acknowledgement. A chat becomes the AI agent's
     /// only if that has something to say, so any other case stays New. `text` is the customer's own
     /// words, and `language` a code or nil.
     func consultAssistant(on new: inout NewCase, saying text: String, language: String?) async {
