@@ -36,6 +36,7 @@ def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browse
         expect(button(ann, "Return a lamp")).to_be_visible()
         sam.do("comment", sam.case("Can I return my order?"), "Yes")
         ann.has("Can I return my order?", "Yes")
+        expect(ann.frame.locator("#number")).to_contain_text("#1000")
         expect(ann.frame.locator("#suggestions")).to_be_hidden()
 
         # The AI agent answers although no person is there. Its articles open in place, and add no line.

@@ -34,6 +34,8 @@ TEXTS = """() => {
   }
   return texts;
 }"""
+# The last line of an email has the id in brackets, and a preview shows it.
+CASE_ID = re.compile(r"\b0[0-9A-Z]{12}\b(?!\])")
 # Addresses that are no pages, or that leave the site.
 NO_PAGE = re.compile(r"/entries/|/events|/files|\.(csv|json)$")
 # The API's reference is generated from the comments of the .proto files, which are in English.
@@ -139,6 +141,8 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
             paths.append(path)
             for text in filter(latin, page.evaluate(TEXTS) if path != ENGLISH_PAGE else []):
                 faults[f"not translated: {text.strip()}"].append(path)
+            if path != ENGLISH_PAGE and CASE_ID.search(page.title() + " " + page.locator("body").inner_text()):
+                faults["shows a case's id instead of its number"].append(path)
             for width, scheme in looks:
                 page.set_viewport_size({"width": width, "height": 800})
                 page.emulate_media(color_scheme=scheme)

@@ -91,7 +91,7 @@ import Testing
             try await erase(hidden)
             check(
                 try await own.through("case.erased", hidden).last?["data"].members.keys.sorted(),
-                is: ["caseId", "types", "version"]
+                is: ["caseId", "number", "types", "version"]
             )
         }
     }

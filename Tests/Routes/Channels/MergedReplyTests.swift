@@ -53,8 +53,8 @@ import Testing
                 is: "closed"
             )
             check(
-                try await centre.show(target)["links"],
-                is: [["kind": "merged-from", "id": .string(twin)]]
+                try await centre.show(target)["links"].items.map { $0.pick("kind", "id") },
+                is: [["merged-from", .string(twin)]]
             )
             try await node.ctl(
                 "case merge \(target) --into \(bens)",
@@ -127,8 +127,8 @@ import Testing
             check(try await centre.ctl("case undo-merge \(bens)")[0]["status"], is: "open")
             check(try await centre.get(bens)["queue"], is: "help")
             check(
-                try await centre.show(twin)["links"],
-                is: [["kind": "merged-into", "id": .string(target)]]
+                try await centre.show(twin)["links"].items.map { $0.pick("kind", "id") },
+                is: [["merged-into", .string(target)]]
             )
             check(try await write("BEN4", "ben", answers: toBen.email), is: bens)
 
@@ -151,8 +151,8 @@ import Testing
             try await centre.ctl("case erase \(target) --yes")
             let followUp = try await write("ANN6", "ann", answers: toTwin.email)
             check(
-                try await centre.show(followUp)["links"],
-                is: [["kind": "follow-up-of", "id": .string(twin)]]
+                try await centre.show(followUp)["links"].items.map { $0.pick("kind", "id") },
+                is: [["follow-up-of", .string(twin)]]
             )
         }
     }

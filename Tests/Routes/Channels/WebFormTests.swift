@@ -82,7 +82,7 @@ import Testing
             let cases = try await centre.ctl("case list")
             let id = cases[0]["id"].text
             check(cases.texts("title"), is: ["The lamp <b>flickers</b>."])
-            ann.see(id, in: "main")
+            ann.see("Your case number is #\(cases[0]["number"].text).", in: "main")
             check(ann.html + ann.address, lacks: "ccl_")
             check(ann.cookies, is: [:])
             let entries = try await centre.ctl("case history \(id)").items.filter {

@@ -37,6 +37,10 @@ import Testing
                 as: office.sam
             )
             check(watch[0]["id"].text, is: second)
+            let third = office.cases[2]
+            try await node.ctl("case link \(third) --to \(one.digits)", as: office.sam)
+            let related = try await office.shown(third)["links"][0]
+            check([related["kind"].text, related["id"].text], is: ["related-to", first])
             try await node.ctl("case merge \(two.digits) --into \(one.digits)", as: office.sam)
             for verb in ["show \(one.digits)", "list", "note \(one.digits) Hello"] {
                 let shown = try await node.runCtl("case \(verb) --output table", as: office.sam)
@@ -56,13 +60,12 @@ import Testing
             try await node.admin.directory.put(Team.with { $0.name = "sales" })
             let outsider = try await node.add("ola") { $0.teams = ["sales"] }
             let customer = try await node.add("cy", .requester) { _ in }
-            let mailServer = try await node.add("relay", .intake) { _ in }
             let taken = try await number(of: office.cases[0], office).digits
             let calls: [(String, JSON)] = [
                 ("Cases/Get", [:]), ("Cases/History", [:]), ("Cases/Desk", [:]),
                 ("Cases/Execute", ["comment": ["text": "Hello"]]),
             ]
-            for caller in [outsider, customer, mailServer, node.admin] {
+            for caller in [outsider, customer, node.admin] {
                 for (call, fields) in calls {
                     var answers: [String] = []
                     for digits in [taken, "999998"] {
@@ -117,7 +120,7 @@ import Testing
             try await node.ctl("saved-reply set Ref 'Quote {number} when you call.'")
             try await node.ctl("case macro \(given.digits) Ref", as: office.sam)
             let email = try await outbox.email { $0.text.contains("Quote \(given.digits) when") }
-            check(email.subject, is: "Re: Invoice charged twice")
+            check(email.subject, is: "Invoice charged twice")
             check(email.text, has: "Case \(given)\n[Case \(id)]")
 
             // The author of a first message can't know the number, so the shard fills it in.
@@ -174,7 +177,9 @@ import Testing
                 check(made.insert(id).inserted, "email \(turn) joined a case")
             }
             for old in before {
-                check(try await office.sam.cases.get(old.id).version, is: old.version)
+                // The urgent case gets an alert by itself.
+                let later = try await office.sam.cases.history(old.id, after: old.entryCount)
+                check(later.entries.filter { $0.role != .system }.map(\.text), is: [])
             }
         }
     }

@@ -191,8 +191,6 @@ import Testing
                 )
             ),
             (["tag", "--tag", "t"], .addTag("t")), (["untag", "--tag", "t"], .removeTag("t")),
-            (["link", "--to", Self.id], .link(.relatedTo, to: CaseID(Self.id)!)),
-            (["merge", "--into", Self.id], .merge(into: CaseID(Self.id)!)),
             (["undo-merge"], .undoMerge),
             (["survey", "--rating", "5", "--text", "t"], .submitSurvey(rating: 5, text: "t")),
         ]
