@@ -168,6 +168,20 @@ import Testing
         }
     }
 
+    @Test func aMissedCallOpensAPendingCaseAndMarksIt() async throws {
+        try await withCentre { centre, node in
+            try await staff(centre)
+            let email = try await centre.email("Where is my sofa?")
+            try await centre.execute(email, ["comment": ["text": "Which order?"]])
+            check(try await submit("1", ["event": "hangup"], centre), is: email)
+            check(try await centre.show(email)["status"], is: "open")
+            let sam = try await node.signIn("sam")
+            try await sam.visit("/desk/all/\(email)")
+            sam.see("Call back", in: "#case-\(email)")
+            sam.see("Call back", in: "#log")
+        }
+    }
+
     @Test(arguments: 0..<2) func theCaseFollowsEachTransfer(kind: Int) async throws {
         try await withCentre { centre, node in
             try await staff(centre)

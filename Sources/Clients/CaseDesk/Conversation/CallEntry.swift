@@ -28,7 +28,7 @@ struct CallEntry {
         return """
             <li class="entry call"\(mark)>\(Frame.face(author, isOurs: call.isOutbound))<header><b>\(author)</b>\(Frame.time(call.startedAtMs))\(log.origin)</header>
             <p class="outcome-of-call" data-state="\(call.state.label)">\(Icon.call.html())<b>\(title)</b>\
-            <span>\(details.joined(separator: " · "))</span></p>\(files)</li>
+            <span>\((details + callBack).joined(separator: " · "))</span></p>\(files)</li>
             """
     }
 
@@ -49,6 +49,13 @@ struct CallEntry {
         case .ended: answerer + duration
         default: call.isOutbound ? [t("No answer")] : []
         }
+    }
+
+    /// A case that the call has joined keeps its title, so the entry says what is due.
+    private var callBack: [String] {
+        let record = log.record
+        let isDue = record.needsCallBack && record.channel != .call && record.call?.id == call.id
+        return isDue && !call.isOutbound ? [t("Call back")] : []
     }
 
     private var answerer: [String] {

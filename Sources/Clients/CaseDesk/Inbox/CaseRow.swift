@@ -56,8 +56,10 @@ struct CaseRow {
             }
         // A caller without a number can't be called back, but may have left a voicemail.
         let hasVoicemail = record.call?.hasVoicemail == true && record.firstResponseAtMs == 0
+        // A phone call may have answered the customer's last message.
+        let isUnanswered = last.customers && record.stage != .toFollowUp
         let isWaiting =
-            last.customers || isOthers || isBack || record.needsCallBack || hasVoicemail
+            isUnanswered || isOthers || isBack || record.needsCallBack || hasVoicemail
         let mark: HTML = isOpen ? #" aria-current="true""# : .nothing
         let hasEnded = [.resolved, .closed, .archived].contains(record.status)
         let state: HTML =
@@ -114,8 +116,12 @@ struct CaseRow {
             ? nil
             : #"<span role="img" aria-label="\#(assigned)" title="\#(assigned)">\#(Frame.face(record.ownerName, isOurs: true))</span>"#
         let count = Int(record.callCount)
-        let calls: HTML? =
+        var calls: HTML? =
             count > 1 ? "<span>\(t("\(count) call", "\(count) calls", count: count))</span>" : nil
+        // A call's own case says so in its title.
+        if record.needsCallBack, record.channel != .call {
+            calls = #"<span class="soon">\#(t("Call back"))</span>"#
+        }
         return
             #"<span class="marks">\#(record.unverifiedMark(t))\#(calls)\#(ScheduledCard.mark(of: record, t))\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
     }
