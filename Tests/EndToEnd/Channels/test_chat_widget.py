@@ -101,6 +101,9 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     assert sam.read(sam.case("Now the switch is stuck")) == ["Now the switch is stuck", "since today"]
     assert not ann.context.cookies() and not [request for request in requests if (token := request.headers.get("authorization")) and token[7:] in request.url]
 
+    sam.do("update", sam.case("Now the switch is stuck"), "--requester-address", "ann@example.org")
+    ann.see("This conversation continues by email.")
+
 
 def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(node, browser, shop, sam):
     ann, lost = Visitor(browser).open(shop.address), set()
