@@ -40,7 +40,7 @@ def address(name):
 
 
 def texts(mail):
-    return [f"{part.items()} {(part.get_payload(decode=True) or b'').decode()}" for part in mail.walk()]
+    return [f"{part.items()} {(part.get_payload(decode=True) or b'').decode(part.get_content_charset('utf-8'))}" for part in mail.walk()]
 
 
 class Forms(html.parser.HTMLParser):
@@ -54,7 +54,7 @@ class Forms(html.parser.HTMLParser):
     def handle_starttag(self, tag, attributes):
         given = dict(attributes)
         if tag == "form":
-            self.forms.append({"id": given.get("id"), "targets": [given["action"]], "fields": []})
+            self.forms.append({"id": given.get("id"), "targets": [given.get("action", "")], "fields": []})
         elif tag == "button" and "formaction" in given and "form" not in given:
             self.forms[-1]["targets"].append(given["formaction"])
         elif tag == "button" and given.get("name") == "step":
