@@ -77,7 +77,7 @@ import Testing
             let swedish = try await outbox.email { $0.recipient == "bo@kund.example" }
             check(swedish.text, has: "Tack för ditt meddelande")
             check(swedish.text, has: "Visa ditt ärende")
-            check(swedish.text, has: "Regards,\nPhone 123\nTallvik\n")
+            check(swedish.text, has: "Regards,\nTallvik\nPhone 123\n\n")
 
             await #expect(throws: CaseClientError.self) {
                 try await node.admin.cluster.setSetting("acknowledgement-text", to: "Hi {name}")

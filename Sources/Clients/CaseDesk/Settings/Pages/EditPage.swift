@@ -133,7 +133,7 @@ extension SettingsData {
             let note = differs(queue) ? t("Different") : t("As the company")
             return tab(
                 url(nil, ["queue": queue.name]),
-                "\(SettingsPage.name(queue.title)) <small>\(note)</small>",
+                "\(SettingsPage.name(queue.title)) <small>(\(note))</small>",
                 isChosen: queue.name == name
             )
         }

@@ -119,8 +119,14 @@ struct EmailNames {
             queue: queue.isEmpty ? signer : queue
         )
         func isCompanys(_ line: String) -> Bool { names.filling(line).contains(signer) }
-        let lines = template.split(omittingEmptySubsequences: false) { $0.isNewline }
+        var lines = template.split(omittingEmptySubsequences: false) { $0.isNewline }
             .map { String($0) }
+        // The company's own line moves up to where a reader expects the name.
+        if let own = lines.firstIndex(of: "{agent}"),
+            let later = lines[(own + 1)...].firstIndex(where: { names.filling($0) == signer })
+        {
+            lines.swapAt(own, later)
+        }
         let isNamed = lines.contains { isCompanys($0.replacing("{agent}", with: "")) }
         let kept = lines.compactMap { line -> String? in
             guard isNamed, let own = line.firstRange(of: "{agent}") else { return line }
