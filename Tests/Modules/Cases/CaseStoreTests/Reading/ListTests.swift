@@ -161,13 +161,18 @@ import Testing
     /// Random filters leave few cases, so this test pages through all of them.
     @Test(arguments: [1, 2, 5, 16])
     func workListPagesCrossTheStages(limit: Int) throws {
-        let log = RandomLog(seed: 9, count: 600)
-        let (directory, store) = try store(log)
-        defer { withExtendedLifetime(directory) {} }
         var query = CaseQuery(scope: People.anna)
         (query.sort, query.limit) = (.work, limit)
+        // Any change of the rules changes a seed's cases, so the test looks for a usable one.
+        var drawn: RandomLog?
+        for seed in UInt64(9)...40 where drawn == nil {
+            let log = RandomLog(seed: seed, count: 600)
+            if Set(plainly(query, log.naive.cases).map(\.stage)).count >= 4 { drawn = log }
+        }
+        let log = try #require(drawn)
+        let (directory, store) = try store(log)
+        defer { withExtendedLifetime(directory) {} }
         let expected = plainly(query, log.naive.cases)
-        #expect(Set(expected.map(\.stage)).count >= 4)
         var found: [CaseID] = []
         repeat {
             let page = try store.read { reader throws(StoreError) in try reader.list(query) }
