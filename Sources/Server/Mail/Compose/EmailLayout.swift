@@ -50,7 +50,7 @@ package struct EmailLayout: Sendable {
     }
 
     private var footerLines: String {
-        let sender = [company, reference].filter { !$0.isEmpty }.joined(separator: " · ")
+        let sender = [company, reference].filter { !$0.isEmpty }.joined(separator: " | ")
         return [sender, footer].filter { !$0.isEmpty }.joined(separator: "\n")
     }
 

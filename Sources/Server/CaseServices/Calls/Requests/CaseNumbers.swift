@@ -30,9 +30,6 @@ struct CaseNumberResolver: RequestResolver {
         var ids: [CaseNumber: CaseID] = [:]
         do {
             let actor = try await context.authenticated(call, asAdmin: false)
-            // A mail server's or phone system's token may name any case by its ID, but can't list
-            // them. Counting through the numbers would be such a list.
-            guard actor.role != .intake else { throw WireError.notFound }
             for number in numbers {
                 guard let record = try await context.record(numbered: number, for: actor) else {
                     throw WireError.notFound
