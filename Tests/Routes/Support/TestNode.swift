@@ -22,7 +22,8 @@ func withNode(
     defer { withExtendedLifetime(directory) {} }
     var configuration = NodeConfiguration()
     configuration.dataDirectory = directory.path + "/data"
-    (configuration.plaintext, configuration.listenPort, configuration.shardCount) = (true, 0, 2)
+    (configuration.plaintext, configuration.shardCount) = (true, 2)
+    configuration.listenPort = freePort()
     (configuration.storeThreads, configuration.loopThreads) = (1, 1)
     configuration.logSegmentBytes = largeLog ? 32 << 20 : 1 << 20
     configuration.operationsListenPort = try #require(SidePort("0"))
