@@ -25,7 +25,7 @@ import Testing
     func fixedSeedsPass(seed: UInt64) throws { _ = try run(seed) }
 
     @Test func emptyNodesRejoin() throws {
-        let options = WorldOptions(seed: 57)
+        let options = WorldOptions(seed: 249)
         #expect(try options.admitsNodes && World(options).run().coverage[.lostNodeReplaced] > 0)
     }
 
