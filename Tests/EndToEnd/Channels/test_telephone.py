@@ -147,6 +147,9 @@ def test_events_wait_in_memory_until_the_cluster_has_a_quorum(cluster):
 def test_real_calls_through_kamailio_end_with_the_right_cases(node, line, missed):
     eva = node.ctl("token", "issue", "eva")[0]["secret"]
     node.ctl("agent", "set", "eva", "--maximum", "100")
+    # Unaccepted emails would keep the dispatcher from giving her the call back.
+    for email in node.ctl("case", "list", token=line.sam):
+        node.ctl("case", "take", email["id"], token=eva)
     node.ctl("agent", "presence", "available", token=eva)
     with Exchange(node.work, line.url) as exchange:
         exchange.call("answered", "0739876543", answered_at="401")
