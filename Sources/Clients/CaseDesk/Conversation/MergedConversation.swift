@@ -201,11 +201,15 @@ struct OtherCaseHint: Component {
             return #"<p id="twin" hidden></p>"#
         }
         let title = Frame.link(to: other.id, other.title)
-        let words = t.markup("This customer has another live case: \(title)")
+        let words: HTML =
+            live.count == 1
+            ? t.markup("This customer has another live case: \(title)")
+            : "\(t("This customer has several other live cases."))"
+        let doubt: HTML? = live.count == 1 ? other.unverifiedMark(t) : nil
         let path = MergePage.path(record.id, with: live.count == 1 ? other.id : nil, view)
         let offer: HTML = #"<a class="link" href="\#(path)">\#(t("Compare and merge"))</a>"#
         return
-            #"<p id="twin" class="row soft">\#(Icon.merge.html())<span class="cut">\#(words)</span>\#(other.unverifiedMark(t))\#(offer)</p>"#
+            #"<p id="twin" class="row soft">\#(Icon.merge.html())<span class="cut">\#(words)</span>\#(doubt)\#(offer)</p>"#
     }
 }
 
