@@ -1,3 +1,4 @@
+import CaseClient
 import TestTraits
 import Testing
 
@@ -30,6 +31,7 @@ import Testing
             try await eva.visit("/desk/mine/\(id)")
             eva.see(1, of: "#customer .others .unverified")
             eva.see(0, of: "#moves .unverified")
+            eva.see("several other live cases", in: "#twin")
             try await eva.click("Show all 3")
             eva.see(1, of: "main .unverified")
             try await eva.visit("/find?q=Kimberly")
@@ -80,6 +82,21 @@ import Testing
             check(bo["version"], is: 0)
             try await eva.visit("/customers/pia@kund.example")
             eva.see("Pia Berg", in: "h1")
+        }
+    }
+
+    @Test func aCallersProfileTakesTheNameOfTheAddressThatStaffAdd() async throws {
+        try await withOffice { office, node in
+            let call = try await node.ctl(
+                "case create Called --requester-phone \(number) --as-owner",
+                as: office.eva
+            )[0]["id"].text
+            try await node.ctl(
+                "case update \(call) --requester-address kofi@example.com",
+                as: office.eva
+            )
+            let profile = try await office.eva.customers.get(number).customer
+            check(profile.profileName, is: "Kofi Mensah")
         }
     }
 

@@ -125,6 +125,10 @@ extension CustomerService {
         // The number that stays on a case after a change of address may be the former customer's.
         guard requester.principal == number || update.requesterPhone != nil else { return }
         requester.name = [record].latestName
+        // A call from an unknown number has no name, and the next one should ring with theirs.
+        if requester.name.isEmpty {
+            requester.name = try await customer(address.rawValue, "address", by: actor).latestName
+        }
         if try await context.profiles(of: [requester.principal]).isEmpty {
             requester.principal = address
         }
