@@ -24,7 +24,13 @@ extension IntakeJob {
         let isNamed = contact.sender.displayName != address.value || known.name.isEmpty
         var name = await profileName()
         if name.isEmpty { name = isNamed ? contact.sender.displayName : known.name }
-        let title = isFollowUp ? contact.topic : contact.title
+        var title = isFollowUp ? contact.topic : contact.title
+        // A reply to the acknowledgement has our subject, which says nothing about the matter.
+        if isFollowUp, let ended, !ended.isUnverified, !ended.isTitleInternal,
+            AutomaticText.echoesAcknowledgement(title)
+        {
+            title = ended.title
+        }
         let customer = isFollowUp && senderRole == .otherAddress ? ended?.requesterOfNewCase : nil
         var interaction = contact.interaction(raw: raw, beside: text)
         // Drop the Cc recipients if the customer wrote from a secondary address. Only their main
