@@ -60,6 +60,9 @@ def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browse
         case = sam.case("Can I return my order, please?")
         button(bob, "That helped").click()
         bob.see("How did we do?")
+        bob.say("Thank you!")
+        bob.see("You are welcome!", "#log")
+        expect(bob.frame.locator("#hand-over")).to_be_empty()
         assert sam.do("show", case)[0]["status"] == "closed"
 
         # The button's own words must be understood in each language.

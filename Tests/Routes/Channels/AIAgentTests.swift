@@ -110,6 +110,15 @@ private struct Turn: Equatable {
             ann.see(fuse.title, in: "#log")
             check(try await centre.ctl("assistant report")[0]["resolved"], is: 1)
 
+            let followUp = try await centre.email(
+                "It is dark again.",
+                to: "support",
+                subject: "Re: \(email.subject)",
+                headers: ["In-Reply-To: \(email["Message-ID"])"]
+            )
+            check(followUp != id, "the closed case has a follow-up")
+            check(try await centre.show(followUp)["title"], is: shown["title"])
+
             // With acknowledgements on, there is still one email.
             try await node.ctl("queue set default --acknowledge")
             _ = try await centre.ask("bo", dark)
@@ -174,6 +183,9 @@ private struct Turn: Equatable {
             )
             try await node.ctl("chat helped", as: helped.visitor)
             check(try await centre.show(helped.id)["status"], is: "closed")
+            let thanked = try await helped.visitor.visitors.send("Thanks!")
+            check("\(thanked.caseIDText) \(thanked.version)", is: "\(helped.id) 0")
+            check(try await centre.show(helped.id)["links"], is: [])
             try await node.ctl("chat person", as: asking.visitor)
             check(try await centre.turn(asking.id).reason, is: "ASKED_FOR_PERSON")
             try await centre.ctl("case redact \(asking.id) --entry 1")

@@ -47,6 +47,7 @@ struct ChatFrame: Component {
             "will-email": t("Replies that you miss here go to \("{}")."),
             "what-is-wrong": t("Sorry about that. What is still wrong?"),
             "thanks": t("Thank you for your rating."),
+            "welcome": t("You are welcome!"),
             "closed": t("This conversation is closed. Write again if you need more help."),
             "merged": t("We handle this together with another case. Write here to keep chatting."),
             "over": t("This chat has ended. Write to start a new one."),

@@ -83,6 +83,11 @@ export class Chat {
   hasArrived(line) { return this.#state && this.#echoes(line); }
 
   confirmed(line) {
+    // Thanks for a closed chat are stored nowhere, so the stream never brings them.
+    if (!line.version) {
+      appendLine({ ...line, mine: true, at: line.order });
+      return appendNote(texts.welcome);
+    }
     this.#confirmed.push(line);
     setTimeout(() => this.#state && this.#confirmed.includes(line) && this.#stream?.read(), echoMsMax);
   }

@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseDirectory
+import CaseKnowledge
 import CaseModel
 import CaseRuntime
 import Mail
@@ -41,6 +42,9 @@ extension VisitorService {
                 in: shard,
                 readsFirst: isRepeat || step > 0
             )
+            if version == nil, step == 0, try await isLastThanks(command, after: id) {
+                return .with { $0.caseIDText = id.description }
+            }
             if version == nil {
                 let next = try await followUp(id, with: command, line, access, in: shard)
                 // A merge's target gets the line too. The visitor can't read that case, so only the
@@ -63,6 +67,16 @@ extension VisitorService {
             }
         }
         throw WireError.notFound
+    }
+
+    /// True if a line only says thanks for a closed chat that nothing continues. A follow-up would
+    /// ring at an agent for it.
+    private func isLastThanks(_ line: CaseCommand, after closed: CaseID) async throws -> Bool {
+        guard case .comment(let message) = line.action, line.files.isEmpty,
+            AgentConversation.isThanks(message.text)
+        else { return false }
+        let old = try await record(closed)
+        return old.mergedInto == nil && !old.links.contains { $0.kind == .followedUpBy }
     }
 
     /// Adds a line to a case, and returns the new version. Returns nil if the case is closed.
