@@ -203,6 +203,34 @@ import Testing
         }
     }
 
+    @Test(arguments: 0..<2) func aNumberOpensNoCaseToTheTeamThatAddedIt(kind: Int) async throws {
+        try await withCentre { centre, node in
+            try await staff(centre)
+            func call(_ id: JSON, _ fields: JSON) async throws -> String {
+                let from: JSON = ["callerNumber": "0701740620"]
+                return try await submit(id, Self.kinds[kind].merging(from).merging(fields), centre)
+            }
+            let email = try await centre.email("My door code is 4711.", from: "bo@kund.example")
+            let add = "customer set bo@kund.example --add"
+            try await node.ctl("\(add) +46701740620", as: node.client(for: "bea"))
+            check(try await call("1", ["agent": "bea"]), is: email)
+            check(try await call("1", ["dialledNumber": "\(Self.billing)"]), is: email)
+            let out: JSON = [
+                "direction": "outbound", "callerNumber": "\(Centre.number)", "agent": "bea",
+                "dialledNumber": "0701740620",
+            ]
+            check(try await call("2", out) != email)
+            check(try await centre.show(email).pick("queue", "owner"), is: ["default", .null])
+
+            // A number that the case's own team has added takes the case along, there and back.
+            try await node.ctl("\(add) +46701740621", as: node.client(for: "nils"))
+            for (agent, queue) in [("eva", "default"), ("bea", "billing"), ("nils", "default")] {
+                _ = try await call("3", ["callerNumber": "0701740621", "agent": .string(agent)])
+                check(try await centre.show(email)["queue"].text, is: queue)
+            }
+        }
+    }
+
     @Test func aCallJoinsNoStrangersChatAndVerifiesNoForm() async throws {
         try await withCentre { centre, node in
             try await staff(centre)

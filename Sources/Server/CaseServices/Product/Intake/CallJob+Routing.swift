@@ -127,6 +127,8 @@ extension CallJob {
     private func isOfTeam(_ record: CaseRecord) -> Bool {
         let owner = phoneOwner
         if let owner, owner.teams.contains(record.team) || record.owner == owner.id { return true }
+        // Several teams may show one number, so an agent's call is never another team's.
+        if call.direction == .outbound, owner?.role == .agent { return false }
         // A supervisor without a team, or an unknown phone, may call about any case.
         if call.direction == .outbound, houseQueue == nil, owner?.teams.isEmpty != false {
             return true

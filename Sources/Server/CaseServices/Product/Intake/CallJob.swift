@@ -52,7 +52,7 @@ struct CallJob: Sendable {
         let hasJoined = !isOwnCase && (!isContinued || response.duplicate)
         let isNews = record.calls?[call.id] == nil && (hasJoined || call.direction == .outbound)
         guard isNews || report.agent != nil || report.queue != nil else { return response }
-        _ = try await propose(report, on: id, to: shard)
+        _ = try await propose(report, on: record, to: shard)
         var latest = response
         latest.status = try await job.read(id)?.status
         return latest
@@ -205,7 +205,7 @@ struct CallJob: Sendable {
         let caller = needsCaller ? try await caller(among: try await customersCases()) : nil
         var event = report(from: caller)
         if record.calls?[call.id] != nil { event.queue = transferQueue(on: record) }
-        let isNew = try await propose(event, on: id, to: shard)
+        let isNew = try await propose(event, on: record, to: shard)
         var answer = try await respond(id, .attached, after: record.calls?[call.id]?.agent)
         answer.duplicate = !isNew
         return answer
@@ -214,10 +214,11 @@ struct CallJob: Sendable {
     /// Returns false if the case has the event already.
     private func propose(
         _ report: CallReport,
-        on id: CaseID,
+        on record: CaseRecord,
         to shard: GroupRoute<ShardMachine>
     ) async throws -> Bool {
-        let command = context.command(job.intakeActor, target: id, action: .reportCall(report))
+        let action = CaseAction.reportCall(try await limiting(report, on: record))
+        let command = context.command(job.intakeActor, target: record.id, action: action)
         switch try await job.propose(command, as: { .onCase($0, scope) }, to: shard) {
         // A deleted case takes no events, and the rest of its call must not make a new one.
         case .success, .failure(.wrongStatus): return true
