@@ -105,6 +105,8 @@ import Testing
             sam.see([one.description], in: "#number")
             try await sam.visit("/desk/all/\(second)")
             sam.see("Merged into case \(one)", in: "#log")
+            try await sam.visit("/customers/\(first)")
+            sam.see(two.description, in: "tr:has-text(Merged)")
 
             try await node.ctl("case undo-merge \(second)", as: office.sam)
             try await sam.visit("/desk/all/\(first)")

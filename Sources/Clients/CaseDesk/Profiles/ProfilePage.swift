@@ -98,7 +98,7 @@ struct ProfilePage {
             label: t("Cases over all channels"),
             columns: [
                 .init(title: t("Subject")), .init(title: t("Status")), .init(title: t("Assignee")),
-                .init(title: t("Updated"), isNumber: true),
+                .init(title: t("Updated"), isNumber: true), .init(title: t("Case"), isNumber: true),
             ],
             rows: found.cases.map(row),
             empty: t("This customer has no cases that you can see.")
@@ -116,13 +116,15 @@ struct ProfilePage {
     private func row(_ record: Case) -> [HTML] {
         let isLive = record.status.isLive
         let title: HTML = isLive ? "<b>\(record.title)</b>" : "\(record.title)"
-        let status = t.word(for: record.status)
+        let status =
+            record.isMerged ? t("Merged", context: "status") : t.word(for: record.status)
         let rating = record.survey.map { " · \($0.rating) / 5" } ?? ""
         return [
             #"<a class="row" href="\#(DeskView.mine.path)/\#(record.id)">\#(record.channelIcon(t))<span class="cut">\#(title)</span>\#(record.unverifiedMark(t))</a>"#,
             #"<span class="\#(isLive ? "" : "soft")">\#(status)\#(rating)</span>"#,
             "\(staff.first { $0.name == record.owner }?.title ?? record.owner)",
             "<small>\(Frame.time(record.shownAt, .short))</small>",
+            "<small>\(record.number)</small>",
         ]
     }
 
