@@ -49,9 +49,12 @@ package struct EmailLayout: Sendable {
         (self.company, self.languageCode, self.blocks) = (company, languageCode, blocks)
     }
 
+    private var senderLine: String {
+        [company, reference].filter { !$0.isEmpty }.joined(separator: " | ")
+    }
+
     private var footerLines: String {
-        let sender = [company, reference].filter { !$0.isEmpty }.joined(separator: " | ")
-        return [sender, footer].filter { !$0.isEmpty }.joined(separator: "\n")
+        [senderLine, footer].filter { !$0.isEmpty }.joined(separator: "\n")
     }
 
     // MARK: Text
@@ -105,8 +108,11 @@ package struct EmailLayout: Sendable {
         for block in blocks where !Self.text(of: block).isEmpty {
             body += html(of: block, &pictures)
         }
+        // The last line is for programs, so it must not compete with the case's number.
+        let tag =
+            footer.isEmpty ? "" : #"<span style="font-size:11px">\#(Self.lines(footer))</span>"#
         body += Self.div(
-            Self.lines(footerLines),
+            [Self.lines(senderLine), tag].filter { !$0.isEmpty }.joined(separator: "<br>"),
             "padding:12px 0 0;border-top:1px \(Self.rule)",
             isSoft: true
         )
