@@ -8,7 +8,7 @@ package struct Ranking: Equatable, Sendable {
     }
 
     /// An article with less than this share of the best score is not worth showing.
-    private static let shareMin: Float = 0.25
+    private static let shareMin: Float = 0.3
 
     /// The best article first. Of two with the same score, the earlier one comes first.
     package let matches: [Match]

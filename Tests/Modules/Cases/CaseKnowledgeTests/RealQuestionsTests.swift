@@ -34,6 +34,16 @@ struct RealQuestionsTests {
         #expect(set.evaluate("bank, as emails").percent(among: 3) >= 80)
     }
 
+    @Test(arguments: ["mattress", "fitness"])
+    func aShopsQuestionsInsideOtherEmails(name: String) throws {
+        var set = try QuestionSet(name)
+        set.asked = set.asked.enumerated().map { number, asked in
+            let email = String(politeEmails[number % politeEmails.count])
+            return (asked.topic, email.replacing("{Q}", with: asked.text))
+        }
+        #expect(set.evaluate("\(name), as emails").percent(among: 3) >= 86)
+    }
+
     @Test func aBankWithTwentyQuestionsAnArticle() throws {
         #expect(try QuestionSet.bank(20).evaluate("bank, 20").percent(among: 3) >= 93.5)
     }
