@@ -100,13 +100,18 @@ def converse(number, cluster, mailroom, desk):
 
 def echo(mailroom, most):
     """A machine that answers each mail with a new one, and doesn't say that it is a machine. Returns how many it got."""
+    got, misses = 0, 0
     for count in range(3 * most):
         Customer(mailroom, "eko").send(f"Re: your message {count}", f"Thank you! We have got it. {count}")
         try:
-            until("an acknowledgement", lambda: len(mailroom.files("eko")) > count, 10 if count >= most else 60)
+            until("an acknowledgement", lambda got=got: len(mailroom.files("eko")) > got, 10 if got >= most else 60)
         except AssertionError:
-            return count
-    return 3 * most
+            # An email that meets a killed node goes without an acknowledgement, and the next may get one again.
+            misses += 1
+            if got >= most or misses > 1:
+                break
+        got = len(mailroom.files("eko"))
+    return got
 
 
 def misfortunes(cluster, mailroom, kills, done):
