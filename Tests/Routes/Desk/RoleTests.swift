@@ -45,8 +45,15 @@ import Testing
                 for field in session.all("[required]") where field.value.isEmpty {
                     field["value"] = "x"
                 }
-                let forms = "form[method=post]:not([action='/signout'])"
-                for button in session.all("\(forms) button:not([type=button], [disabled])") {
+                // The page is not loaded again, and an escalation to a supervisor ends other rights.
+                let forms = [
+                    "form[method=post]:not([action='/signout'], [id='do-escalate'])",
+                    "form[id='do-escalate']",
+                ]
+                let buttons = forms.flatMap {
+                    session.all("\($0) button:not([type=button], [disabled])")
+                }
+                for button in buttons {
                     try await session.press(button)
                     check(session.status != 403, "\(link): \(button.labels) is forbidden")
                     if session.status < 400 { accepted += 1 }

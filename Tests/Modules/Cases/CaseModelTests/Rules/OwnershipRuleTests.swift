@@ -64,7 +64,7 @@ extension RuleTests {
         record.escalation?.target = .supervisor
         let reply = Fixture.action(.comment, by: .agent)
         let taken = try Fixture.result(record, .assignToMe, by: .supervisor).get().record
-        for name in [ActionName.comment, .park, .proposeSolution, .merge] {
+        for name in [ActionName.comment, .park, .proposeSolution, .merge, .update, .forward] {
             let action = Fixture.action(name, by: .agent)
             #expect(Fixture.result(taken, action, by: .agent).refusal == .needsSupervisor)
         }

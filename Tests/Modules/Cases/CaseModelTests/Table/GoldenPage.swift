@@ -435,6 +435,9 @@ enum GoldenPage {
           mark-spam           S>deleted
           merge               S>closed
           receive-merge       S=
+          update              R= S=
+          forward             S=
+          mark-sender         S=
           report-call         IN= C=
           schedule-reply      S>open
         """
