@@ -48,6 +48,11 @@ import Testing
             try await kofi.press("Send", ["Write to us": "Any news?"])
             kofi.see("We have received your message.", in: "#answer")
             try await eva.wait(for: "Any news?", in: "#log")
+            let link = try email.text.match(#"\S+/case#ccl_\S+"#)
+            try await kofi.open(link: link.replacing("/case#", with: "/case/works#"))
+            try await kofi.submit(in: "#case-link")
+            kofi.see("We have received your message.", in: "#answer")
+            try await eva.wait(for: "Yes, this solved it", in: "#log")
 
             // After an undo, the Cc recipient can be removed, and their message split off.
             try await eva.press("Add kofi@example.com as Cc")

@@ -5,6 +5,11 @@ import WebPages
 enum SolutionAnswer: String, CaseIterable {
     case works
     case fails
+
+    /// The words of the button that confirms the response.
+    func label(_ t: Language) -> String {
+        self == .works ? t("Yes, this solved it") : t("No, I still need help")
+    }
 }
 
 /// The page that a link in an email about a case opens.
@@ -53,11 +58,5 @@ struct CaseLinkPage: Component {
         return "<h2>\(heading)</h2>\(field)"
     }
 
-    private var button: String {
-        switch answer {
-        case nil: t("View your case")
-        case .works: t("Yes, this solved it")
-        case .fails: t("No, I still need help")
-        }
-    }
+    private var button: String { answer?.label(t) ?? t("View your case") }
 }

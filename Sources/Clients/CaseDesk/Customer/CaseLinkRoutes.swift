@@ -58,10 +58,14 @@ extension DeskRoutes {
                 options: CaseCallOptions(idempotencyKey: form["key"], token: form["token"])
             )
             let me = try await identify(session.secret)
+            var path = Self.home(of: me)
             if let answer, !me.onlyCase.isEmpty {
-                try await respond(answer, form, on: CaseID(checking: me.onlyCase), session.secret)
+                let caseID = try CaseID(checking: me.onlyCase)
+                if try await respond(answer, form, on: caseID, session.secret) {
+                    path = "/my/\(caseID)?sent"
+                }
             }
-            var response = Response.redirect(to: Self.home(of: me))
+            var response = Response.redirect(to: path)
             try keep(session.secret, until: session.expiresAtMs, in: &response)
             return response
         } catch let error as CaseClientError {
@@ -90,12 +94,13 @@ extension DeskRoutes {
 
     /// Accepts or rejects a solution. If the case no longer allows this, the customer's words
     /// become a comment. Throws if the case has ended, so that the page keeps the words.
+    /// - Returns: true if the case is merged, and the answer has gone to the one that goes on.
     private func respond(
         _ answer: SolutionAnswer,
         _ form: Form,
         on caseID: CaseID,
         _ token: String
-    ) async throws {
+    ) async throws -> Bool {
         let words = form["text"]
         do throws(CaseClientError) {
             try await client.cases.execute(
@@ -103,11 +108,23 @@ extension DeskRoutes {
                 on: caseID,
                 options: CaseCallOptions(idempotencyKey: form["key"], token: token)
             )
+            return false
         } catch {
             guard error.refused else { throw error }
-            guard !words.isEmpty else { return }
-            let options = CaseCallOptions(idempotencyKey: "\(form["key"]) comment", token: token)
-            try await client.cases.execute(.comment(words), on: caseID, options: options)
         }
+        // The case that goes on may be about more, so its agent reads the answer and decides.
+        let isMerged = try await client.cases.get(caseID, options: .init(token: token)).isMerged
+        let parts = [isMerged ? answer.label(form.t) : "", words].filter { !$0.isEmpty }
+        guard !parts.isEmpty else { return false }
+        let options = CaseCallOptions(idempotencyKey: "\(form["key"]) comment", token: token)
+        let text = parts.joined(separator: "\n\n")
+        do throws(CaseClientError) {
+            try await client.cases.execute(.comment(text), on: caseID, options: options)
+        } catch {
+            // The case that went on has ended too, and the customer has typed nothing to keep.
+            guard error.kind == .wrongStatus, words.isEmpty else { throw error }
+            return false
+        }
+        return isMerged
     }
 }
