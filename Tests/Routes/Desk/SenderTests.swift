@@ -96,6 +96,27 @@ import Testing
         }
     }
 
+    @Test func aStrangerWhoClaimsToBeAColleagueGetsNoReplies() async throws {
+        try await withOffice { office, node in
+            try await office.openOutbox()
+            let (lea, both) = ("lea@example.com", "ann@kund.example, eve@evil.example")
+            let believed = try await office.mail(from: lea, to: both)
+            check(try await office.shown(believed)["copies"], is: ["lea@example.com"])
+            try await node.ctl("settings set trusted-mail-server mx.example.com")
+            let unproved = try await office.mail(from: lea, to: both)
+            check(try await office.shown(unproved)["copies"], is: [])
+            let history = try await node.ctl("case history \(unproved)", as: office.sam)
+            check(history[0]["is_unverified"], is: true)
+            let verdict =
+                "Authentication-Results: mx.example.com; dmarc=pass header.from=example.com"
+            let proved = try await office.mail(from: "\(lea)\n\(verdict)", to: both)
+            check(
+                try await office.shown(proved)["copies"],
+                is: ["lea@example.com", "eve@evil.example"]
+            )
+        }
+    }
+
     @Test func otherWritersWithUsInCcStayTheCustomer() async throws {
         try await withOffice { office, node in
             func customer(from: String, to: String, _ header: String = "") async throws -> JSON {

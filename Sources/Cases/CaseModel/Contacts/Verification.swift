@@ -34,9 +34,11 @@ extension NewCase {
             || firstMessage.isUnverified || firstMessage.interaction?.isForged == true
     }
 
-    /// Marks the first message if an unverified customer wrote it, and not staff or a colleague.
+    /// Marks the first message if an unverified customer wrote it, and not staff or a colleague
+    /// whom intake believes.
     mutating func markFirstMessage(by role: Role) {
-        firstMessage.isUnverified = isUnverified && !role.isStaff && firstMessage.from.isEmpty
+        let isColleagues = !firstMessage.from.isEmpty && !firstMessage.isUnverified
+        firstMessage.isUnverified = isUnverified && !role.isStaff && !isColleagues
     }
 }
 

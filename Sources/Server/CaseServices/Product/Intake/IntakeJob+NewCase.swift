@@ -100,7 +100,13 @@ extension IntakeJob {
             address: address
         )
         new.firstMessage.from = origin.from
-        let copies = (origin.isOwnAddress ? [] : [origin.from]) + contact.copies
+        // Anybody can claim a colleague's address. Without proof no further outsider gets our
+        // replies, and where a mail server could have proved it, the words are not repeated either.
+        let (state, isProved) = (context.system.machine.state, origin.proof == .proved)
+        new.firstMessage.isUnverified = !isProved && !state.settings.trustedMailServers.isEmpty
+        let centre = MailCentre(domains: state.mailDomains)
+        let others = contact.copies.filter { isProved || centre.isOwnDomain(of: $0) }
+        let copies = (origin.isOwnAddress ? [] : [origin.from]) + others
         let facts = copies.filter { $0 != address }.prefix(CaseLimits.copiesMax)
             .map { NamedValue(Interaction.copy, $0) }
         new.firstMessage.interaction?.info.removeAll { $0.name == Interaction.copy }
