@@ -89,7 +89,9 @@ import Testing
 
             check(try await scene.write("MONDAY", answers), is: form)
             check(try await scene.herCases(), is: [hers, form].sorted())
-            check(try await scene.reply("AGREED", on: form).text, has: "MONDAY")
+            let later = try await scene.reply("AGREED", on: form)
+            check(later.text, has: "MONDAY")
+            check(later.raw, lacks: "PILLS")
             check(
                 try await centre.history(form).having("isUnverified", true).texts("text"),
                 is: ["PILLS"]
@@ -165,6 +167,17 @@ import Testing
         }
     }
 
+    @Test func aReplyToAddressTakesNoMergeAndEndsWhenSheWritesWithoutIt() async throws {
+        try await withScene { scene, centre, node in
+            let hers = try await scene.write("A door code?")
+            let other = try await scene.write("Any news?", "Reply-To: thief@evil.example")
+            let merge = "case merge \(hers) --into \(other)"
+            try await node.ctl(merge, as: centre.sam, refuses: "Reply-To")
+            check(try await scene.write("Not mine", subject: "Re: [Case \(other)]"), is: other)
+            check(try await centre.get(other)["answersTo"].text, is: Self.address)
+        }
+    }
+
     @Test func aForgedEmailAndAFormsMailerProveNothing() async throws {
         try await withScene { scene, centre, node in
             try await node.set("trusted-mail-server", to: "mx.example.com")
@@ -177,15 +190,35 @@ import Testing
             )
             let relayed = ["Reply-To: \(Self.address)"]
             let form = try await centre.email("PILLS", from: "web@example.com", headers: relayed)
+            let listed = relayed + ["List-ID: <all.example.com>"]
+            let proof = "Authentication-Results: mx.example.com; dmarc=pass header.from=example.com"
             let group = try await centre.email(
                 "A chair?",
                 from: "all@example.com",
-                headers: relayed + ["List-ID: <all.example.com>"]
+                headers: listed + [proof]
             )
+            let unproved = try await centre.email("PILLS", from: "all@example.com", headers: listed)
+            let diverted = try await scene.write("PILLS", "Reply-To: thief@evil.example")
+            // The forger knows the Message-ID that he chose.
+            let failed = [
+                "Authentication-Results: mx.example.com; dmarc=fail header.from=kund.example"
+            ]
+            let own = try await centre.email(
+                "PILLS",
+                from: Self.address,
+                headers: failed,
+                key: "own"
+            )
+            check(try await scene.write("Again", "In-Reply-To: <own@kund.example>"), is: own)
             check(try await scene.herCases(), is: [group])
-            for (words, id) in [("ONE", forged), ("TWO", form)] {
+            for (words, id) in [
+                ("ONE", forged), ("TWO", form), ("SIX", unproved), ("TEN", diverted),
+            ] {
                 let email = try await scene.reply(words, on: id)
                 for hidden in ["PILLS", "thief"] { check(email.raw + email.text, lacks: hidden) }
+                // Dan is in Cc, and so has the thread's Message-IDs.
+                try await scene.write("Yes", "In-Reply-To: \(email["Message-ID"])")
+                check(try await scene.isUnverified(id))
             }
         }
     }

@@ -134,6 +134,14 @@ package struct CaseMerger: Sendable {
             guard source.isUnverified || !target.isUnverified else {
                 return close(refusing: "has an unverified customer: merge the other way")
             }
+            // So would one who has forged her From, and named himself in Reply-To.
+            if let elsewhere = target.mailAddress, elsewhere != target.requester.address,
+                elsewhere != source.mailAddress, !source.isUnverified
+            {
+                return close(
+                    refusing: "sends its replies to a Reply-To address: merge the other way"
+                )
+            }
         }
         let link = source.asSource(for: target)
         phase = .linking(source: source)

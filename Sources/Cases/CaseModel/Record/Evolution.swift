@@ -118,6 +118,10 @@ extension CaseRecord {
                 [.requester, .agent, .supervisor].contains(actor.role)
             {
                 setCopies(mail.copies, byStaff: actor.role.isStaff)
+                // The first email's Reply-To may have been a forger's.
+                if actor.role == .requester, !mail.info.contains(where: { $0.name == "reply-to" }) {
+                    channelInfo.removeAll { $0.name == Self.answersTo }
+                }
             }
             let isFromOutside = actor.role == .requester || actor.isCorrespondent
             if actor.role == .requester || byThirdParty { moved?.endWait() }

@@ -27,10 +27,17 @@ struct CustomerListPage: Component {
             """
             <header class="row"><h1>\(t("Your cases"))</h1>\(new)</header>\
             \(group(t("Current cases"), list.cases.filter { !$0.hasEnded }))\
-            \(group(t("Earlier cases"), list.cases.filter(\.hasEnded)))\(more)\(signIn)
+            \(group(t("Earlier cases"), list.cases.filter(\.hasEnded)))\(more)\(signIn)\
+            \(isWhole ? Self.unverifiedHint(t) : nil)
             """,
             linksToList: false
         )
+    }
+
+    /// Says why a case may be missing. Every customer gets it, so it tells of no stranger's case.
+    static func unverifiedHint(_ t: Language) -> HTML? {
+        let words = t("A chat or form appears here once you have answered our email about it.")
+        return #"<p class="soft">\#(words)</p>"#
     }
 
     private func group(_ heading: String, _ cases: [Case]) -> HTML? {
@@ -51,6 +58,8 @@ struct CustomerNewCasePage: Component {
     let session: Session
     let form: Form
     let key: String
+    /// True if the page stands in for an empty list of cases.
+    var replacesList = false
 
     var html: HTML {
         let t = session.t
@@ -62,7 +71,8 @@ struct CustomerNewCasePage: Component {
             \(form.field("title", t("Subject"), isRequired: true))\
             \(form.field("text", t("How can we help?"), .paragraphs, isRequired: true))\
             <footer><button class="primary">\(t("Send"))</button></footer>\
-            \(MessageBody.filePicker(t, takesPhotos: true))</form>
+            \(MessageBody.filePicker(t, takesPhotos: true))</form>\
+            \(replacesList ? CustomerListPage.unverifiedHint(t) : nil)
             """
         )
     }

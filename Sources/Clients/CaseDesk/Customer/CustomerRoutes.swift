@@ -20,7 +20,9 @@ extension DeskRoutes {
                 $0.pageToken = request.uri.queryParameters["from"].map(String.init) ?? ""
             }
             let list = try await client.cases.list(query, options: .init(token: session.token))
-            guard !list.cases.isEmpty else { return newCasePage(session, Form(session.t)) }
+            guard !list.cases.isEmpty else {
+                return newCasePage(session, Form(session.t), replacesList: true)
+            }
             return html(CustomerListPage(session: session, list: list).html)
         }
         customerPage(router, "my/new") { session, _, _ in newCasePage(session, Form(session.t)) }
@@ -43,10 +45,19 @@ extension DeskRoutes {
         }
     }
 
-    private func newCasePage(_ session: Session, _ form: Form) -> Response {
+    private func newCasePage(
+        _ session: Session,
+        _ form: Form,
+        replacesList: Bool = false
+    ) -> Response {
         // The link in an email opens one case, and does not prove the address well enough for more.
         guard session.me.onlyCase.isEmpty else { return .redirect(to: "/my/signin") }
-        let page = CustomerNewCasePage(session: session, form: form, key: client.makeKey())
+        let page = CustomerNewCasePage(
+            session: session,
+            form: form,
+            key: client.makeKey(),
+            replacesList: replacesList
+        )
         return html(page.html, status: form.isValid ? .ok : .badRequest)
     }
 

@@ -40,7 +40,7 @@ extension IntakeJob {
             title: title == contact.sender.displayName ? name : title,
             requester: customer
                 ?? Requester(
-                    principal: contact.isFromForm ? .unverified(address.value) : sender,
+                    principal: isAddressClaimed ? .unverified(address.value) : sender,
                     name: name,
                     address: address.kind == .email ? address.value : known.address,
                     phone: address.kind == .phone ? address.value : ""
@@ -111,6 +111,15 @@ extension IntakeJob {
             .map { NamedValue(Interaction.copy, $0) }
         new.firstMessage.interaction?.info.removeAll { $0.name == Interaction.copy }
         new.firstMessage.interaction?.info.append(contentsOf: facts)
+    }
+
+    /// True if the email's author may only have typed the customer's address. A form's mailer sends
+    /// such emails, whereas a group passes on real ones, with a list's headers. Anybody can write
+    /// those headers, or a Reply-To that takes the replies away from From.
+    private var isAddressClaimed: Bool {
+        guard contact.channel == .email else { return false }
+        if contact.isOwnWord { return !answersTo.isEmpty && !believesFrom }
+        return !(contact.isThroughList && believesFrom)
     }
 
     /// True if the email names a Message-ID of ours with its signature, which only a recipient knows.

@@ -55,18 +55,36 @@ extension IntakeJob {
 
     /// Whether this is a person's answer to an email that went to the case's present address. A
     /// case's ID shows nothing, because a visitor knows it and can forge From.
-    func answersEmail(of record: CaseRecord) -> Bool {
+    func answersEmail(of record: CaseRecord) async throws -> Bool {
         guard contact.channel == .email, contact.automatic == .none else { return false }
         // Some autoresponders declare themselves only by asking for no automatic answer.
         guard contact.allowsAutomaticAnswer || contact.isThroughList else { return false }
-        let ours = answered(on: record.id)
+        let (ours, isProved) = (answered(on: record.id), contact.origin?.proof == .proved)
+        // An outsider in Cc has our Message-IDs too, and can forge From.
+        let centre = MailCentre(domains: context.system.machine.state.mailDomains)
+        let hasOutsiders = record.copies.contains { !centre.isOwnDomain(of: $0) }
+        guard isProved || ours.allSatisfy({ $0.copy == 0 }), believesFrom || !hasOutsiders else {
+            return false
+        }
         // A former customer has our earlier emails, and the thread's ID, whose entry is 0.
         guard record.publicAfter == 0 else {
             return ours.contains { $0.entry > record.publicAfter }
         }
-        // A colleague's email to the customer may have begun the case. Its Message-ID led here.
-        let isByMessageID = !hints.contains(record.id) && !isByFormerID
-        return !ours.isEmpty || record.channel == .email && isByMessageID
+        guard ours.isEmpty else { return true }
+        // A colleague's email to the customer counts as ours, if its Message-ID led here. Any other
+        // first email's ID is its sender's choice.
+        guard record.isUnverified, !hints.contains(record.id), !isByFormerID,
+            let shard = context.shard(of: record.id),
+            let creation = try await context.query(ReadCreation(id: record.id), of: shard)
+        else { return false }
+        let first = creation.new.firstMessage
+        return !first.from.isEmpty && (isProved || !first.isUnverified)
+    }
+
+    /// False if a trusted mail server could have proved From, and has not.
+    var believesFrom: Bool {
+        contact.origin?.proof == .proved
+            || context.system.machine.state.settings.trustedMailServers.isEmpty
     }
 
     var secret: [UInt8] { context.system.machine.state.tokenKey }

@@ -99,7 +99,7 @@ struct IntakeJob: Sendable {
             guard contact.report == nil else { return try await refuseReport() }
             return try await create()
         }
-        if answersEmail(of: target) { addressee = target.requester.principal }
+        if try await answersEmail(of: target) { addressee = target.requester.principal }
         return try await join(try await withFollowUps(target), saying: contact.text)
     }
 

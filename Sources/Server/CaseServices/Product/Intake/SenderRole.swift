@@ -85,10 +85,6 @@ extension IncomingContact {
     /// a form or group.
     var isOwnWord: Bool { !isForged && writtenFrom == sender.address.value }
 
-    /// True if a web form's mailer sent the email, so that its author only typed their address. A
-    /// group passes on real emails, and marks them as a list's.
-    var isFromForm: Bool { !isForged && !isOwnWord && !isThroughList }
-
     /// The address that actually sent the contact. For mail from a web form, this is the form's
     /// address, not the person's.
     var writtenFrom: String {

@@ -72,8 +72,6 @@ struct EmailComposer {
                 SentMail(messageID: $0)?.isSigned == true
             }
         }
-        // The visitor chose the name as well as the address.
-        if record.isUnverified { email.recipient.name = "" }
         var layout = EmailLayout(
             company: names.company,
             languageCode: t.code,

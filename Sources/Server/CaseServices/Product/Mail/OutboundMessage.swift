@@ -69,6 +69,11 @@ extension ReadOutboundMessage: ShardQuery {
             subject: try subject(of: record, shard),
             by: found.by
         )
+        // A stranger may have chosen the name as well as the address, which alone gets verified.
+        let first = try shard.entries(of: id, limit: 1, includeStaff: false).first
+        if record.isUnverified || first?.event.isUnverified == true {
+            outbound.record.requester.name = ""
+        }
         if case .repliesUnseen(let after, _) = found.event {
             try addReplies(after: after, to: &outbound, shard)
             return outbound

@@ -15,9 +15,12 @@ extension ServiceContext {
         }
     }
 
-    /// Returns the email in the language of the customer's profile, if that has one.
+    /// Returns the email in the language of the customer's profile, if that has one. No other
+    /// recipient learns anything of the profile.
     func inProfilesLanguage(_ message: OutboundMessage) async -> OutboundMessage {
-        guard message.forwarded == nil else { return message }
+        guard message.forwarded == nil, message.recipient == message.record.requester.address else {
+            return message
+        }
         var message = message
         let language = await profileDetails(of: message.record.requester.principal).language
         if !language.isEmpty { message.language = language }
