@@ -49,7 +49,12 @@ extension CallJob {
 
     /// The queue of the call's own case.
     var queue: QueueFacts {
-        houseQueue ?? phoneOwner.flatMap { state.homeQueue(of: $0.id) } ?? job.queue
+        let (house, owner) = (houseQueue, phoneOwner)
+        // An agent may call out under another team's number.
+        if let house, !job.isRoutedByAddress || owner?.teams.contains(house.team) != false {
+            return house
+        }
+        return owner.flatMap { state.homeQueue(of: $0.id) } ?? house ?? job.queue
     }
 
     private func queue(at party: CallParty) -> QueueFacts? {
