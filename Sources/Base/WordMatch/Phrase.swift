@@ -23,10 +23,12 @@ package struct Phrase: Hashable, Sendable {
     /// True if the phrase is only found in a text that `keepsPunctuation`.
     let keepsPunctuation: Bool
 
+    /// Fails if the text has neither letters nor digits.
     /// - Parameters:
+    ///   - text: the words as typed.
+    ///   - strictness: selects their other forms.
     ///   - isPrefix: the last word may be incomplete, if it has `prefixLettersMin` letters.
     ///   - keepsPunctuation: the text must have the phrase's punctuation too.
-    /// - Returns: nil if the text has neither letters nor digits.
     package init?(
         _ text: String,
         _ strictness: Strictness,

@@ -33,6 +33,7 @@ extension ServiceContext {
     ///   - new: the case.
     ///   - greeting: used unless the customer's profile has a name.
     ///   - language: a code, used unless the profile has a language.
+    /// - Returns: the text, in which the shard still fills in `{number}`.
     func acknowledgementText(
         _ template: String? = nil,
         for new: NewCase,
