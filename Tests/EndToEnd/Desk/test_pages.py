@@ -35,7 +35,7 @@ TEXTS = """() => {
   return texts;
 }"""
 # The last line of an email has the id in brackets, and a preview shows it.
-CASE_ID = re.compile(r"\b0[0-9A-Z]{12}\b(?!\])")
+CASE_ID = re.compile(r"\b[0-9][0-9A-Z]{12}\b(?!\])")
 # Addresses that are no pages, or that leave the site.
 NO_PAGE = re.compile(r"/entries/|/events|/files|\.(csv|json)$")
 # The API's reference is generated from the comments of the .proto files, which are in English.
