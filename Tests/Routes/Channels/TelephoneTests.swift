@@ -203,6 +203,19 @@ import Testing
         }
     }
 
+    @Test func aCallSaysWhoHasHadItAndThatItWasMissedAfterATransfer() async throws {
+        try await withCentre { centre, node in
+            try await staff(centre)
+            let id = try await submit("1", ["event": "answer", "agent": "eva"], centre)
+            try await submit("1", ["event": "answer", "agent": "nils"], centre)
+            try await submit("1", ["event": "newCall", "dialledNumber": "\(Self.billing)"], centre)
+            try await submit("1", ["event": "hangup"], centre)
+            let sam = try await node.signIn("sam")
+            try await sam.visit("/desk/all/\(id)")
+            sam.see("Answered by eva · Transferred to nils · Missed after a transfer", in: "#log")
+        }
+    }
+
     @Test(arguments: 0..<2) func aNumberOpensNoCaseToTheTeamThatAddedIt(kind: Int) async throws {
         try await withCentre { centre, node in
             try await staff(centre)

@@ -58,12 +58,35 @@ struct CallEntry {
         return isDue && !call.isOutbound ? [t("Call back")] : []
     }
 
+    /// The agents and phones that have had the call, in order.
     private var answerer: [String] {
         guard !call.isOutbound else { return [] }
-        if let agent { return [t("Answered by \(agent)")] }
-        return [
-            call.answeringNumber.isEmpty ? t("Answered") : t("Answered at \(call.answeringNumber)")
-        ]
+        var lines: [String] = []
+        var holder: PhoneCall?
+        var waitsInQueue = false
+        for event in events {
+            guard let state = event.call, state.answeredAtMs > 0 else { continue }
+            let isSame =
+                holder?.agent == state.agent && holder?.answeringNumber == state.answeringNumber
+            if event.field == "answer" { waitsInQueue = false }
+            if isSame { continue }
+            let party = state.agent.isEmpty ? state.answeringNumber : log.name(state.agent)
+            if holder == nil {
+                lines.append(firstAnswer(state))
+            } else if party.isEmpty {
+                waitsInQueue = event.field == "newCall"
+            } else {
+                lines.append(t("Transferred to \(party)"))
+            }
+            holder = state
+        }
+        return waitsInQueue && call.state == .ended ? lines + [t("Missed after a transfer")] : lines
+    }
+
+    private func firstAnswer(_ state: PhoneCall) -> String {
+        if !state.agent.isEmpty { return t("Answered by \(log.name(state.agent))") }
+        let number = state.answeringNumber
+        return number.isEmpty ? t("Answered") : t("Answered at \(number)")
     }
 
     /// Empty if the phone system reported no hangup, or reported it before the answer.

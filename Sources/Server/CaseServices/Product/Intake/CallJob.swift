@@ -121,6 +121,10 @@ struct CallJob: Sendable {
             }?.name
         }
         if let found = name(cases) { return found }
+        // A profile without a name of its own shows that of its emails.
+        let named = cases.filter { !$0.isUnverified && $0.channel != .call }.map(\.requester)
+            .first { !$0.name.isEmpty && $0.name != $0.address && $0.name != number }
+        if let named { return named.name }
         // The number may stand on a case that began as an email. Only a search finds that.
         let query = TextQuery(filter: Self.latestCases, customer: SearchTerm.terms(in: number))
         let found = try await context.queryAll(SearchTexts(query)).flatMap(\.records)
