@@ -53,6 +53,8 @@ struct NaiveShard {
     var events: [CaseID: [CaseEvent]] = [:]
     /// The events of erased cases, which still count in the statistics.
     var erasedEvents: [CaseEvent] = []
+    /// The erased cases that had needed no reply. Their records no longer say so.
+    var erasedAside: Set<CaseID> = []
     var keys: [Key] = []
     var claims: [KnownClaim] = []
     var gone: Set<PrincipalID> = []
@@ -505,6 +507,7 @@ struct NaiveShard {
             let erases = step.events.contains { if case .erased = $0 { true } else { false } }
             if erases {
                 erasedEvents += events[step.record.id] ?? []
+                if old?.milestones[.setAside] != nil { erasedAside.insert(step.record.id) }
                 events[step.record.id] = []
                 deliveries.removeAll { $0.caseID == step.record.id }
             }

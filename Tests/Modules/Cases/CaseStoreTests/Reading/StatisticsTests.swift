@@ -44,18 +44,17 @@ import Testing
         // Erased cases still count, but no longer say how.
         let cases = log.naive.cases.filter { $0.spam == nil || $0.answers > 0 }
             // A case that needed no reply counts only as that.
-            .filter { $0.milestones[.setAside] == nil }
+            .filter { $0.milestones[.setAside] == nil && !log.naive.erasedAside.contains($0.id) }
         let erased = UInt64(cases.count(where: \.isErased))
         let sum = try total(fixture)
         func expect(_ found: UInt64, _ name: String, _ condition: (CaseRecord) -> Bool) {
             let count = UInt64(cases.count { !$0.isErased && condition($0) })
             #expect((count...count + erased).contains(found), "\(name), SIM_SEED=\(seed)")
         }
-        #expect(sum.resolved > 0, "SIM_SEED=\(seed)")
-        expect(UInt64(sum.created), "created") { _ in true }
+        #expect(sum.created == Int64(cases.count) && sum.resolved > 0, "SIM_SEED=\(seed)")
         #expect(sum.firstAnswer.count == UInt64(cases.count { $0.answers > 0 }))
-        expect(sum.reopened, "reopened") { $0.reopenCount > 0 }
-        expect(sum.closed, "closed") { $0.closedAt != nil }
+        #expect(sum.reopened == UInt64(cases.count { $0.reopenCount > 0 }))
+        #expect(sum.closed == UInt64(cases.count { $0.closedAt != nil }))
         expect(sum.surveys, "surveys") { $0.survey != nil }
         expect(sum.resolved, "resolved") { $0.milestones[.resolved] != nil }
         func count(_ statuses: Set<CaseStatus>) -> Int64 {
