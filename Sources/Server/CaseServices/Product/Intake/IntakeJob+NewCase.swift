@@ -172,20 +172,20 @@ extension IntakeJob {
                 return ""
             }
         }
-        // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
-        guard let uri = acknowledgedAddress,
-            (try? await context.allowsAcknowledgement(to: uri)) == true
-        else { return "" }
+        guard let uri = acknowledgedAddress else { return "" }
         // Anybody can write a stranger's address beside a name that is an advertisement. One word
         // of letters is too little for that.
         var greeting = Greeting(new.requester.name)
         if contact.origin?.proof != .proved || !contact.isOwnWord { greeting.name = "" }
-        return await context.acknowledgementText(
+        let text = await context.acknowledgementText(
             template,
             for: new,
             greeting: greeting,
             language: contact.language
         )
+        // The count comes last: the profile's read may outlast the call, whose retry counts again.
+        // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
+        return (try? await context.allowsAcknowledgement(to: uri)) == true ? text : ""
     }
 
     /// False if neither the queue, its AI agent nor any trigger would acknowledge the mail.
