@@ -89,8 +89,8 @@ extension CaseRecord {
 }
 
 extension CommandContext {
-    /// Adds the verification to the events of a command that proves the customer's address. Marks
-    /// the messages of a customer who has not proved it.
+    /// Adds the verification to the events of a command that verifies the customer. Marks
+    /// the messages of a customer who is still unverified.
     func verifying(_ events: [CaseEvent]) -> [CaseEvent] {
         guard record.isUnverified else { return events }
         if actor.hasOurEmail, command.action.name != .automaticReply {
