@@ -103,7 +103,7 @@ final class ChatHints: Sendable {
             visitors.watches[id, default: 0] += 1
             return visitors.leaving.removeValue(forKey: id) == nil && visitors.watches[id] == 1
         }
-        if isFirst { pass(.back, of: id) }
+        if isFirst { passBack(id) }
     }
 
     /// Notes that a visitor's watch has ended on this node.
@@ -131,14 +131,21 @@ final class ChatHints: Sendable {
             if hint.hint == .back { visitors.leaving[hint.id] = nil }
             return visitors.watches[hint.id] != nil
         }
-        if hint.hint == .left, isHere { pass(.back, of: hint.id) }
+        if hint.hint == .left, isHere { passBack(hint.id) }
     }
 
-    private func pass(_ hint: ChatHint, of id: CaseID) {
-        guard let shard = context.shard(of: id) else { return }
+    /// Tells all nodes that the visitor is here. The hint counts as a watch while it is under way,
+    /// because it would otherwise cancel the leaving of a visitor whose watch has ended meanwhile.
+    private func passBack(_ id: CaseID) {
+        visitors.withLock { $0.watches[id, default: 0] += 1 }
+        pass(.back, of: id) { [self] in watchEnded(id) }
+    }
+
+    private func pass(_ hint: ChatHint, of id: CaseID, done: @escaping @Sendable () -> Void = {}) {
+        guard let shard = context.shard(of: id) else { return done() }
         context.query(ReadRecord(id), of: shard) { [self] found in
-            guard case .success(let record?) = found, record.isLiveChat else { return }
-            pass(hint, of: record)
+            if case .success(let record?) = found, record.isLiveChat { pass(hint, of: record) }
+            done()
         }
     }
 
