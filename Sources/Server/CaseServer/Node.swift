@@ -94,11 +94,11 @@ package final class Node: Service, Sendable {
     ) async throws -> Node {
         TLSContext.disableCleanupAtExit()
         var configuration = configuration
-        if configuration.listenPort == 0 {
-            configuration.listenPort = try await freePort(configuration.listenHost)
-        }
-        // Check the port before creating files or bootstrapping a cluster.
-        try await requireFree(configuration.listenHost, configuration.listenPort)
+        // The port is checked before any file is created, and must be known before the node
+        // listens, because bootstrapping records the members' addresses.
+        let reserved = try ReservedPort(configuration.listenHost, configuration.listenPort)
+        defer { reserved.release() }
+        configuration.listenPort = reserved.port
         let admission =
             configuration.peers.isEmpty ? nil : try await Admission(configuration, logger: logger)
         // An empty node may wait long for its admission, and must answer probes meanwhile.
@@ -138,35 +138,6 @@ package final class Node: Service, Sendable {
         )
         try directory.requireNoUnfinishedRestore()
         return (directory, configuration)
-    }
-
-    private static func requireFree(_ host: String, _ port: Int) async throws {
-        do {
-            try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-                .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-                .bind(host: host, port: port).get().close()
-        } catch {
-            // Report a temporary failure instead of a configuration error, because the process that
-            // holds the port may be about to exit.
-            throw RPCStatus(
-                .unavailable,
-                "can't listen on \(host):\(port): \(TransportError.systemWords(error))"
-            )
-        }
-    }
-
-    /// Returns a port that is currently free. The port must be known before the node listens,
-    /// because bootstrapping records the members' addresses. If another process binds the port
-    /// meanwhile, startup fails with an error.
-    private static func freePort(_ host: String) async throws -> Int {
-        let channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-            .bind(host: host, port: 0).get()
-        let port = channel.localAddress?.port
-        try await channel.close()
-        guard let port else {
-            throw ConfigurationError(option: "listen-host", reason: "\(host) has no ports")
-        }
-        return port
     }
 
     private init(
