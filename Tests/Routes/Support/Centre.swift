@@ -1,6 +1,8 @@
 import CaseClient
 import CaseServer
 import Foundation
+import Primitives
+import ProcessSupport
 import Testing
 
 /// Runs `body` with a new node that has the widget "shop" and the supervisor Sam.
@@ -47,7 +49,9 @@ struct Centre {
     @discardableResult
     func create(_ fields: JSON = [:]) async throws -> String {
         let usual: JSON = ["requester": ["address": "ann@kund.example"], "message": "It is dark."]
-        return try await node.call("Cases/Create", usual.merging(fields), as: sam)["caseId"].text
+        let id = try await node.call("Cases/Create", usual.merging(fields), as: sam)["caseId"].text
+        try await leaveTick(of: CaseID(id), at: node.node.time)
+        return id
     }
 
     func execute(_ id: String, _ action: JSON, as caller: CaseClient? = nil) async throws {

@@ -5,6 +5,7 @@ import Logging
 import NIOCore
 import NIOPosix
 import Primitives
+import ProcessSupport
 import RPC
 import ReplicationLog
 import ServiceLifecycle
@@ -222,7 +223,14 @@ extension RunningNode {
             $0.requester = .init(name: "Anna")
         }
         change(&request)
-        return try await call("Cases/Create", request, token: token, seconds: seconds)
+        let receipt: Receipt = try await call(
+            "Cases/Create",
+            request,
+            token: token,
+            seconds: seconds
+        )
+        try await leaveTick(of: CaseID(receipt.caseIDText), at: node.time)
+        return receipt
     }
 
     func execute(
