@@ -26,6 +26,9 @@ struct TopTests {
         let nodes: [Node]
         let groups: [Group]
 
+        /// Whether every node answers and has no reason to be not ready.
+        var isEveryNodeReady: Bool { nodes.allSatisfy { $0.answers && $0.objections.isEmpty } }
+
         /// Whether every Raft group has a leader in this sample.
         var hasEveryLeader: Bool {
             nodes.reduce(0) { $0 + $1.leads } == groups.count
@@ -67,7 +70,7 @@ struct TopTests {
         await load.advance(by: 50)
         var samples: [Sample] = []
         // Retry until the sample is consistent. The nodes are queried one after another, and
-        // leadership may change in between.
+        // leadership may change in between. A node that has just started is not ready yet.
         repeat {
             let shown = try await top(
                 nodes,
@@ -82,11 +85,10 @@ struct TopTests {
             samples = try shown.output.split(separator: "\n").map {
                 try JSONDecoder().decode(Sample.self, from: Data($0.utf8))
             }
-        } while !samples.allSatisfy(\.hasEveryLeader)
+        } while !samples.allSatisfy({ $0.hasEveryLeader && $0.isEveryNodeReady })
         #expect(samples.count == 2)
         for sample in samples {
             #expect(sample.nodes.map(\.node_id) == [1, 2, 3])
-            #expect(sample.nodes.allSatisfy { $0.answers && $0.objections.isEmpty })
             #expect(sample.nodes.reduce(0) { $0 + $1.leads } == 5)
             #expect(sample.nodes.reduce(0) { $0 + ($1.commands_per_second ?? 0) } > 0)
             #expect(sample.nodes.allSatisfy { ($0.disk_free_bytes ?? 0) > 0 })
