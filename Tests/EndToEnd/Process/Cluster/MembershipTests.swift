@@ -184,18 +184,25 @@ struct MembershipTests {
                     return !names.contains { stems.contains(where: $0.hasPrefix) }
                 }
             }
-            try await everythingIsAnswered(by: id, cluster)
         }
+        try await everythingIsAnswered(byEachOf: cluster.ids, cluster)
         // Kill two nodes such that no shard loses more than one of its three replicas.
         let victims = try #require(try await cluster.status().nodesApart)
         for id in victims { try await cluster.kill(id) }
         await load.advance(by: 300)
-        for id in UInt64(1)...5 where !victims.contains(id) {
-            try await everythingIsAnswered(by: id, cluster)
-        }
+        let survivors = (1...5).filter { !victims.contains($0) } as [UInt64]
+        try await everythingIsAnswered(byEachOf: survivors, cluster)
         for id in victims { try await cluster.start(id) }
         await load.advance(by: 300)
         try await cluster.finish(load)
+    }
+
+    /// Asks the nodes side by side, because each call waits behind the load's.
+    private func everythingIsAnswered(byEachOf ids: [UInt64], _ cluster: LocalCluster) async throws
+    {
+        try await withThrowingDiscardingTaskGroup { group in
+            for id in ids { group.addTask { try await everythingIsAnswered(by: id, cluster) } }
+        }
     }
 
     /// Makes every kind of call through one node, on cases of both shards.
