@@ -21,6 +21,8 @@ struct Invocation {
     private(set) var arguments: [String]
     /// The names of the subcommands that the line begins with, such as `["case", "list"]`.
     private var path: [String] = []
+    /// The command that the line names, if it has no subcommands.
+    private var leaf: (any ParsableCommand.Type)?
     /// The word that stands where a subcommand must, and the subcommands that it might have meant.
     private var unknown: (word: String, choices: [String])?
 
@@ -41,6 +43,7 @@ struct Invocation {
             path.append(arguments[index])
             (command, index) = (next, index + 1)
         }
+        if given.first != "help", command.configuration.subcommands.isEmpty { leaf = command }
         // An option's value never begins with a dash, unless it follows "=" or "--".
         while index < given.count, given[index] != "--" {
             let name = given[index].prefix { $0 != "=" }
@@ -57,6 +60,13 @@ struct Invocation {
 
     /// Parses the line into a command that is ready to run.
     func parse() throws -> any ParsableCommand {
+        // The parser takes a third of casectl's start to build the tree of all commands. Only help
+        // and errors need it, so a line that fails here is parsed again from the root.
+        if let leaf, let command = try? leaf.parseAsRoot(Array(arguments.dropFirst(path.count))),
+            type(of: command) == leaf
+        {
+            return command
+        }
         guard let unknown else { return try Casectl.parseAsRoot(arguments) }
         let former = Self.formerNames.keys.map { $0.split(separator: " ").map(String.init) }
             .filter { $0.dropLast() == path[...] }.compactMap(\.last).sorted()
