@@ -72,7 +72,9 @@ import Testing
             try await node.set("centre-name", to: "Tallvik")
             try await node.set("signature", to: "Regards,\n{agent}\nPhone 123\n{company}")
             try await node.set("acknowledge", to: "on")
-            try await centre.ctl("customer set bo@kund.example --name 'Bo Ek' --speaks sv")
+            let naming = "customer set bo@kund.example --name 'Bo Ek'"
+            try await node.ctl("\(naming) --language sv", as: centre.sam, refuses: "--speaks")
+            try await centre.ctl("\(naming) --speaks sv")
             try await centre.email("Where is my order, please?", from: "bo@kund.example")
             let swedish = try await outbox.email { $0.recipient == "bo@kund.example" }
             check(swedish.text, has: "Vi har tagit emot det")

@@ -24,6 +24,10 @@ extension CustomerCommand {
         @OptionGroup var global: GlobalOptions
 
         func validate() throws {
+            // `--language` is that of casectl's own output, and would seem to set the customer's.
+            guard global.language == nil else {
+                throw ValidationError("give the customer's language with --speaks")
+            }
             let isGiven = [name, company, speaks].contains { $0 != nil } || removeNote != nil
             guard isGiven || !(add + remove).isEmpty || !note.isEmpty else {
                 throw ValidationError("say what to change: --name, --add, --note …")
