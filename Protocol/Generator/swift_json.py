@@ -95,7 +95,7 @@ KEYS = {
     "CustomField": "name display_name? kind choices position",
     "Trigger": """position name disabled from to channels words header? header_value? companies outside_hours queue? priority? tags
         fields acknowledgement? no_acknowledgement no_ai_agent trash""",
-    "TriggerMatch": "id=case_id created_at from title",
+    "TriggerMatch": "id=case_id number created_at from title",
     "TestTriggerResponse": "tested matches",
     "Setting": "name value default=default_value description",
     "DirectoryChange": "number at by role origin? subject name? removed fields",

@@ -242,6 +242,7 @@ import Testing
                 let result = try await centre.ctl("trigger test \(words)")[0]
                 check(result["tested"].text, is: "\(tested)")
                 let matches = Set(result["matches"].texts("id"))
+                check(Set(result["matches"].texts("number")).count, is: matches.count)
                 return cases.indices.filter { matches.contains(cases[$0]) }
             }
             let before = try await traffic(count, centre)

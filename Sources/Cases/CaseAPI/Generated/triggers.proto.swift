@@ -387,10 +387,13 @@ public struct TriggerMatch: Hashable, Sendable, CallMessage {
     public var from: String = ""
     /// The time at which the case was created.
     package var createdAtMs: Int64 = 0
+    /// The case's number.
+    public var number: CaseNumber = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.number)
         writer.plain(4, self.createdAtMs)
         writer.plain(3, self.from)
         writer.plain(2, self.title)
@@ -402,9 +405,10 @@ public struct TriggerMatch: Hashable, Sendable, CallMessage {
         self.title = try reader.plain(2)
         self.from = try reader.plain(3)
         self.createdAtMs = try reader.plain(4)
+        self.number = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "title", 3: "from", 4: "created_at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "title", 3: "from", 4: "created_at", 5: "number"] }
 
     /// The case.
     public var caseID: CaseID {

@@ -847,6 +847,7 @@ field TriggerMatch 1 case_id caseId string plain
 field TriggerMatch 2 title title string plain
 field TriggerMatch 3 from from string plain
 field TriggerMatch 4 created_at createdAt int64 plain
+field TriggerMatch 5 number number uint64 plain
 field Webhook 1 name name string plain
 field Webhook 2 url url string plain
 field Webhook 3 principal principal string plain

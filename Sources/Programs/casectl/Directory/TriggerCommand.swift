@@ -84,9 +84,15 @@ struct TriggerCommand: AsyncParsableCommand {
             if let name { trigger = try await TriggerOptions.saved(name, session.client) }
             conditions.apply(to: &trigger)
             let result = try await session.client.triggers.test(trigger)
-            var table = Table("ID", "CREATED", "FROM", "TITLE")
+            var table = Table("ID", "NUMBER", "CREATED", "FROM", "TITLE")
             for match in result.matches {
-                table.add(match.caseIDText, Times.text(match.createdAtMs), match.from, match.title)
+                table.add(
+                    match.caseIDText,
+                    match.number.description,
+                    Times.text(match.createdAtMs),
+                    match.from,
+                    match.title
+                )
             }
             let sum = "\(result.matches.count) of the last \(result.tested) cases match\n"
             try session.show(result.json, (result.matches.isEmpty ? "" : table.text) + sum)

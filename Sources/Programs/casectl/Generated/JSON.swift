@@ -932,6 +932,7 @@ extension TriggerMatch: JSONConvertible {
     var json: JSONValue {
         [
             "id": caseIDText,
+            "number": number,
             "created_at": Times.json(createdAtMs),
             "from": from,
             "title": title

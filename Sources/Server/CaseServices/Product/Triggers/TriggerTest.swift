@@ -78,7 +78,7 @@ extension TriggerMatch {
     fileprivate init(_ record: CaseRecord) {
         self.init()
         let customer = record.requester
-        (caseIDText, title) = (record.id.description, record.title)
+        (caseIDText, number, title) = (record.id.description, record.number, record.title)
         from = [customer.address, customer.phone, customer.name].first { !$0.isEmpty } ?? ""
         createdAtMs = record.createdAt.rawValue
     }
