@@ -55,11 +55,6 @@ package struct SearchWords: Sendable {
         if !keepsPunctuation { addJoined(Array(text.utf8)) }
     }
 
-    /// The folded words in their order, without the joined ones.
-    package var plainWords: [String] {
-        words.filter { $0.span == 1 && $0.kind != .national }.map(text)
-    }
-
     /// The places of the numbers that are written in groups, in the text's UTF-8 bytes, ascending
     /// and apart.
     package var groupedNumbers: [Range<Int>] {
