@@ -178,6 +178,6 @@ def test_no_email_is_lost_or_on_two_cases(cluster, mailroom, conversations, kill
             cases = list(people.map(lambda number: converse(number, cluster, mailroom, desk), range(conversations)))
         finally:
             done.set()
-    # The hour may have ended meanwhile, and a node that was killed may have counted what it did not send.
+    # The hour may have ended meanwhile, and a killed node may have kept an acknowledgement from being counted.
     assert 4 - killing.result() <= machine.result() <= 8, "a machine that answers everything gets 4 acknowledgements"
     account(cluster, mailroom, cases, killing.result())

@@ -63,7 +63,7 @@ struct NaiveShard {
     var timers: [(at: Timestamp, id: CaseID, kind: CaseTimer.Kind)] = []
     /// The pending deliveries, sorted by case and entry.
     var deliveries: [Delivery] = []
-    var automatic: [String: (hour: Int64, count: UInt32)] = [:]
+    var automatic: [String: (hour: Int64, keys: [String])] = [:]
     var refused: Set<String> = []
     /// Each case's latest scheduled reply, with the salt of its command.
     var scheduled: [CaseID: (message: ScheduledMessage, by: SaltedActor)] = [:]
@@ -180,11 +180,12 @@ struct NaiveShard {
         case .endDelivery(let result):
             let count: UInt32 = end(result) ? 1 : 0
             return swept(count, false)
-        case .allowAutomatic(let address, let limit):
+        case .allowAutomatic(let address, let limit, let key):
             let hour = now.rawValue / 3_600_000
-            let known = automatic[address].map { $0.hour == hour ? $0.count : 0 } ?? 0
-            guard known < limit else { return swept(0, false) }
-            automatic[address] = (hour, known + 1)
+            let known = automatic[address].map { $0.hour == hour ? $0.keys : [] } ?? []
+            if !key.isEmpty, known.contains(key) { return swept(1, false) }
+            guard known.count < limit else { return swept(0, false) }
+            automatic[address] = (hour, known + [key])
             return swept(1, false)
         case .readMention(let id, let person, let number):
             guard let read = self[id]?.readingMention(by: person, through: number) else {

@@ -97,9 +97,10 @@ extension ShardRequest<Grant> {
         Self(.beginDelivery(id, entry: entry, copy: copy, attempt: attempt, lasting: lasting))
     }
 
-    /// Asks to send one automatic email within the address's hourly limit.
-    package static func allowAutomatic(address: String, perHour: UInt32) -> Self {
-        Self(.allowAutomatic(address: address, perHour: perHour))
+    /// Asks to send one automatic email within the address's hourly limit. Requests with the same
+    /// `key` count once, unless it is empty.
+    package static func allowAutomatic(address: String, perHour: UInt32, key: String = "") -> Self {
+        Self(.allowAutomatic(address: address, perHour: perHour, key: key))
     }
 
     /// Stores a chunk of a file. Denied if the upload exceeds the budget of its case.

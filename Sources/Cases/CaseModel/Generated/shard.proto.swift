@@ -148,8 +148,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
     /// version.
     case setService(version: UInt64, QueueServices)
     /// Rate-limits automatic mail to an address. Returns 1 unless the address has already received
-    /// `perHour` such mails in this hour.
-    case allowAutomatic(address: String, perHour: UInt32)
+    /// `perHour` other such mails in this hour. A retry with the same key is not counted again; an
+    /// empty key always counts.
+    case allowAutomatic(address: String, perHour: UInt32, key: String)
     /// Adds a mail that created no case to the list of refused mails. Returns 1 if its key is new.
     case refuseMail(key: String, RefusedMailRecord)
     /// Switches the shard to the format, rules and columns of this cluster version, starting at this
@@ -298,8 +299,9 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(15, since: end)
-        case .allowAutomatic(let value1, let value2):
+        case .allowAutomatic(let value1, let value2, let value3):
             let end = writer.count
+            writer.plain(3, value3)
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(16, since: end)
@@ -427,7 +429,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 16:
             let outer = try reader.enter()
-            self = .allowAutomatic(address: try reader.plain(1), perHour: try reader.plain(2))
+            self = .allowAutomatic(address: try reader.plain(1), perHour: try reader.plain(2), key: try reader.plain(3))
             try reader.leave(outer)
             try reader.advance()
         case 17:
@@ -493,7 +495,7 @@ package enum ShardCommand: Hashable, Sendable, ProtoMessage {
         case (.endDelivery(let left13), .endDelivery(let right13)): return left13 == right13
         case (.retryDeliveries(let left1, let left2), .retryDeliveries(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.setService(let left1, let left2), .setService(let right1, let right2)): return left1 == right1 && left2 == right2
-        case (.allowAutomatic(let left1, let left2), .allowAutomatic(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
+        case (.allowAutomatic(let left1, let left2, let left3), .allowAutomatic(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2 == right2 && left3.hasSameBytes(as: right3)
         case (.refuseMail(let left1, let left2), .refuseMail(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.raiseVersion(let left18), .raiseVersion(let right18)): return left18 == right18
         case (.putChunk(let left1, let left2, let left3, let left4), .putChunk(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4

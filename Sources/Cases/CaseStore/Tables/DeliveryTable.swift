@@ -94,16 +94,36 @@ struct DeliveryTable {
 struct AutomaticTable {
     let sql: SQLConnection
 
-    /// Counts one mail to the address. Returns false if the address has reached its limit.
-    func take(_ address: String, at now: Timestamp, limit: UInt32) throws(StoreError) -> Bool {
-        let address = Hex.encode(SHA256Digest(hashing: Array(address.utf8)).bytes)
+    /// Counts one mail to the address. Returns false if the address has reached its limit. A mail
+    /// with a key gets a row of its own too, by which its retry is recognised.
+    func take(
+        _ address: String,
+        key: String,
+        at now: Timestamp,
+        limit: UInt32
+    ) throws(StoreError) -> Bool {
         let hour = now.rawValue / 3_600_000
         try sql.run("DELETE FROM automatic WHERE hour < ?", hour)
-        let select = "SELECT count FROM automatic WHERE address = ? AND hour = ?"
-        let count = try sql.first(select, address, hour) { $0.integer(0) } ?? 0
+        let mail = key.isEmpty ? nil : "\(address)\n\(key)"
+        if let mail, try count(mail, in: hour) > 0 { return true }
+        let count = try count(address, in: hour)
         guard count < Int64(limit) else { return false }
-        let replace = "INSERT OR REPLACE INTO automatic (address, hour, count) VALUES (?, ?, ?)"
-        try sql.run(replace, address, hour, count + 1)
+        try set(address, to: count + 1, in: hour)
+        if let mail { try set(mail, to: 1, in: hour) }
         return true
+    }
+
+    private func count(_ name: String, in hour: Int64) throws(StoreError) -> Int64 {
+        let select = "SELECT count FROM automatic WHERE address = ? AND hour = ?"
+        return try sql.first(select, Self.hash(name), hour) { $0.integer(0) } ?? 0
+    }
+
+    private func set(_ name: String, to count: Int64, in hour: Int64) throws(StoreError) {
+        let replace = "INSERT OR REPLACE INTO automatic (address, hour, count) VALUES (?, ?, ?)"
+        try sql.run(replace, Self.hash(name), hour, count)
+    }
+
+    private static func hash(_ name: String) -> String {
+        Hex.encode(SHA256Digest(hashing: Array(name.utf8)).bytes)
     }
 }

@@ -71,8 +71,8 @@ extension ShardWriter {
         case .retryDeliveries(let id, let limit):
             guard let limit = pageLimit(limit) else { return Self.badLimit }
             return try retryDeliveries(of: id, limit: limit)
-        case .allowAutomatic(let address, let limit):
-            return try allowAutomatic(address, perHour: limit)
+        case .allowAutomatic(let address, let limit, let key):
+            return try allowAutomatic(address, perHour: limit, key: key)
         case .refuseMail(let key, let mail): return try refuse(mail, under: key)
         case .readMention(let id, let person, let number):
             let read = try load(id)?.record.readingMention(by: person, through: number)

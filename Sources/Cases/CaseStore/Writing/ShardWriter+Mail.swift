@@ -106,10 +106,15 @@ extension ShardWriter {
         return try answer(isDone)
     }
 
-    func allowAutomatic(_ address: String, perHour limit: UInt32) throws(StoreError) -> ShardResult
-    {
+    func allowAutomatic(
+        _ address: String,
+        perHour limit: UInt32,
+        key: String
+    ) throws(StoreError) -> ShardResult {
         let now = memory.state.shardTime
-        return try answer(try AutomaticTable(sql: sql).take(address, at: now, limit: limit))
+        return try answer(
+            try AutomaticTable(sql: sql).take(address, key: key, at: now, limit: limit)
+        )
     }
 
     /// Records a refused incoming mail. A redelivered mail is recorded only once.

@@ -515,7 +515,7 @@ struct RandomValues {
         case 13: .setService(version: number(), QueueServices([queue(): service()]))
         case 14: .retryDeliveries(of: maybe { $0.caseID() }, limit: limit())
         case 15: .refuseMail(key: text(), RefusedMailRecord(from: text(), reason: text()))
-        default: .allowAutomatic(address: text(), perHour: limit())
+        default: .allowAutomatic(address: text(), perHour: limit(), key: text())
         }
     }
 

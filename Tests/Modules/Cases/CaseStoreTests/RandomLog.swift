@@ -279,7 +279,7 @@ struct RandomLog {
     private mutating func drawDelivery() -> ShardCommand {
         let address = pick([People.kim, People.lee]).id.rawValue
         guard !naive.deliveries.isEmpty, !chance(of: 15) else {
-            return .allowAutomatic(address: address, perHour: 3)
+            return .allowAutomatic(address: address, perHour: 3, key: pick(["", "", "a", "b"]))
         }
         let known = pick(naive.deliveries)
         if chance(of: 10) {

@@ -124,8 +124,12 @@ extension ShardCommand {
             .claim(key: Self.digest(ofName: key), channel: channel, contentHash: hash)
         case .recordClaim(let key, let channel, let id):
             .recordClaim(key: Self.digest(ofName: key), channel: channel, caseID: id)
-        case .allowAutomatic(let address, let limit):
-            .allowAutomatic(address: Self.digest(ofName: address), perHour: limit)
+        case .allowAutomatic(let address, let limit, let key):
+            .allowAutomatic(
+                address: Self.digest(ofName: address),
+                perHour: limit,
+                key: Self.digest(ofName: key)
+            )
         case .refuseMail(let key, let mail):
             .refuseMail(key: Self.digest(ofName: key), mail)
         default: self

@@ -183,9 +183,8 @@ extension IntakeJob {
             greeting: greeting,
             language: contact.language
         )
-        // The count comes last: the profile's read may outlast the call, whose retry counts again.
         // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
-        return (try? await context.allowsAcknowledgement(to: uri)) == true ? text : ""
+        return (try? await context.allowsAcknowledgement(to: uri, key: key)) == true ? text : ""
     }
 
     /// False if neither the queue, its AI agent nor any trigger would acknowledge the mail.

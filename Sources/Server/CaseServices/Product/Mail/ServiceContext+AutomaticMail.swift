@@ -1,12 +1,19 @@
+import CaseAPI
 import CaseDirectory
 import CaseModel
+import CaseRuntime
 import Primitives
+import ShardRuntime
 
 extension ServiceContext {
+    /// The attempts to count an acknowledgement, whose outcome a change of leader can hide.
+    private static let countAttemptsMax = 3
+
     /// Counts an acknowledgement to the `mailto:` address `uri`, and returns whether it is within the
     /// hourly limits for one mailbox and for the whole centre. They end a loop with an autoresponder
-    /// that does not declare itself, and a flood in strangers' names.
-    func allowsAcknowledgement(to uri: String) async throws -> Bool {
+    /// that does not declare itself, and a flood in strangers' names. The incoming email's `key`
+    /// makes it count once, however often the email is submitted.
+    func allowsAcknowledgement(to uri: String, key: String) async throws -> Bool {
         let settings = system.machine.state.settings
         let limits = [
             (ContactURI.quotaName(uri), settings.automaticMails),
@@ -19,11 +26,27 @@ extension ServiceContext {
                 key: "",
                 requestHash: .zero
             )
-            let take = ShardRequest.allowAutomatic(address: name, perHour: UInt32(clamping: limit))
-            guard try await propose(take, to: shard(of: counter)) == .success(.granted) else {
-                return false
-            }
+            let take = ShardRequest.allowAutomatic(
+                address: name,
+                perHour: UInt32(clamping: limit),
+                key: key
+            )
+            guard try await grants(take, in: shard(of: counter)) else { return false }
         }
         return true
+    }
+
+    private func grants(
+        _ take: ShardRequest<Grant>,
+        in shard: GroupRoute<ShardMachine>
+    ) async throws -> Bool {
+        for _ in 1..<Self.countAttemptsMax {
+            do {
+                return try await propose(take, to: shard) == .success(.granted)
+            } catch let error as WireError where error.detail.outcomeUnknown {
+                continue
+            }
+        }
+        return try await propose(take, to: shard) == .success(.granted)
     }
 }

@@ -39,6 +39,15 @@ import Testing
         #expect(fixture.store.state.count(.new) == 1)
     }
 
+    @Test func aRepeatedAutomaticEmailCountsOnce() throws {
+        let fixture = try ShardFixture()
+        let granted = try ["a", "a", "b", "c", "a", "c", ""].map { key in
+            let request = ShardRequest.allowAutomatic(address: "ann", perHour: 2, key: key)
+            return request.outcome(of: try fixture.apply(request.command)) == .success(.granted)
+        }
+        #expect(granted == [true, true, true, false, true, false, false])
+    }
+
     @Test func aRefusalIsRemembered() throws {
         let fixture = try ShardFixture()
         let made = try fixture.succeed(People.kim, newCase())
