@@ -25,6 +25,17 @@ import Testing
         }
     }
 
+    @Test func onlyASupervisorUndoesTheMergeOfACaseThatWaitedForOne() async throws {
+        try await withCentre { centre, node in
+            let eva = try await node.add("eva")
+            let (escalated, other) = try await (centre.create(), centre.create())
+            try await node.ctl("case escalate \(escalated) --to-supervisor Refund", as: eva)
+            try await centre.ctl("case merge \(escalated) --into \(other)")
+            try await node.ctl("case undo-merge \(escalated)", as: eva, refuses: "supervisor")
+            try await centre.ctl("case undo-merge \(escalated)")
+        }
+    }
+
     @Test func theCustomerOfAMergedCaseCanStillWriteAndIsOfferedAsCc() async throws {
         try await withOffice { office, node in
             let (outbox, kofis) = (try await office.openOutbox(), office.cases[1])

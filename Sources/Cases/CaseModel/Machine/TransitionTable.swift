@@ -100,8 +100,8 @@ extension CaseMachine {
         Row([.parked, .pending, .resolved], .receiveMerge, by: [.teamAgent, .supervisor], to: .work, when: .sourceAwaitsReply),
         Row(beforeClosed, .receiveMerge, by: [.teamAgent, .supervisor], to: .same, guards: [.notForSupervisors]),
         Row(beforeClosed, .merge, by: [.teamAgent, .supervisor], to: .status(.closed), guards: [.notForSupervisors, .targetIsLinked]),
-        Row([.closed], .undoMerge, by: [.teamAgent, .supervisor], to: .work, guards: [.merged]),
-        Row([.archived], .undoMerge, by: [.teamAgent, .supervisor], to: .same, guards: [.merged], effects: .followUp),
+        Row([.closed], .undoMerge, by: [.teamAgent, .supervisor], to: .work, guards: [.merged, .notForSupervisors]),
+        Row([.archived], .undoMerge, by: [.teamAgent, .supervisor], to: .same, guards: [.merged, .notForSupervisors], effects: .followUp),
         Row(beforeClosed + ended, .unlinkMerge, by: [.teamAgent, .supervisor, .system], to: .same),
     ]
 

@@ -371,7 +371,8 @@ extension CaseRecord {
         // Keep the escalation while the case is only offered to an agent, who may decline. Clear it
         // when work starts.
         if to != .escalated && to != .assigned {
-            isWithSupervisor = isForSupervisors && ownerRole == .supervisor
+            // An agent who could undo the merge would get the case.
+            isWithSupervisor = isForSupervisors && (ownerRole == .supervisor || action == .merge)
             escalation = nil
         }
         // A case that loses its owner rejoins the queue, ordered by when the customer began waiting
