@@ -151,6 +151,10 @@ private struct Turn: Equatable {
             check(try await outbox.email { _ in true }.recipient, is: "loop@kund.example")
             silent.append(try await centre.ask("loop", dark))
 
+            let urgent = try await centre.ask("dag", "\(dark). This is urgent!")
+            check(try await centre.show(urgent)["priority"], is: "urgent")
+            silent.append(urgent)
+
             try await centre.ctl("trigger add Quiet --word quiet --no-acknowledgement")
             silent.append(try await centre.ask("eli", "\(dark). Be quiet."))
             try await node.ctl("queue set default --no-ai-agent")

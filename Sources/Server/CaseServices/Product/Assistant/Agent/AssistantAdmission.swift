@@ -35,6 +35,9 @@ extension ServiceContext {
             new.priority != .urgent, new.triggerRun?.noAssistant != true
         else { return }
         let isChat = !new.chatWidget.isEmpty
+        if !isChat, HandOverRequest.all(in: text).contains(.urgent) {
+            return new.priority = .urgent
+        }
         let chat = AgentConversation([.visitors(text)])
         let articles: [ArticleReference]
         do {
