@@ -81,6 +81,7 @@ import Testing
                 try await scene.write("Forged", subject: "Re: [Case \(form)]"),
                 try await scene.write("Away", answers, "Auto-Submitted: auto-replied"),
                 try await scene.write("Received", answers, "Precedence: bulk"),
+                try await scene.write("Borta", answers, subject: "Autosvar: Your message"),
                 try await centre.email("Mine", from: "dan@kund.example", headers: [answers]),
             ]
             check(Set(others) == [form])
@@ -175,6 +176,51 @@ import Testing
             try await node.ctl(merge, as: centre.sam, refuses: "Reply-To")
             check(try await scene.write("Not mine", subject: "Re: [Case \(other)]"), is: other)
             check(try await centre.get(other)["answersTo"].text, is: Self.address)
+        }
+    }
+
+    @Test func aForwardsRecipientNeitherVerifiesACaseNorJoinsItsCc() async throws {
+        try await withScene { scene, centre, node in
+            let (hers, form) = try await (scene.write("A chair?"), sendForm("PILLS", to: node))
+            for id in [hers, form] {
+                try await centre.ctl("case forward \(id) --to thief@evil.example --text LOOK\(id)")
+                let forward = try await scene.outbox.email { $0.text.hasPrefix("LOOK\(id)") }
+                let answers = "In-Reply-To: \(forward["Message-ID"])"
+                check(try await scene.write("Me", answers, "Cc: thief@evil.example"), is: id)
+                check(try await centre.show(id)["copies"], is: [])
+            }
+            check(try await scene.isUnverified(form))
+        }
+    }
+
+    @Test func anEmailThatTheMailServerHasNotProvedAddsNoCc() async throws {
+        try await withScene { scene, centre, node in
+            try await node.set("trusted-mail-server", to: "mx.example.com")
+            let id = try await centre.email(
+                "A chair?",
+                from: Self.address,
+                headers: ["Cc: thief@evil.example"],
+                key: "first"
+            )
+            check(try await centre.show(id)["copies"], is: [])
+            let answers = "In-Reply-To: <first@kund.example>"
+            check(try await scene.write("Again", answers, "Cc: thief@evil.example"), is: id)
+            check(try await centre.show(id)["copies"], is: [])
+            let proof =
+                "Authentication-Results: mx.example.com; dmarc=pass header.from=kund.example"
+            try await scene.write("With Dan", answers, proof, "Cc: dan@kund.example")
+            check(try await centre.show(id)["copies"], is: ["dan@kund.example"])
+        }
+    }
+
+    @Test func aTypedNameIsNotQuotedAfterTheCustomerHasUsedHerLink() async throws {
+        try await withScene { scene, centre, node in
+            let form = try await sendForm("A question", to: node)
+            let link = try await scene.reply("FRIDAY", on: form).text.match(#"ccl_\S+"#)
+            try await node.ctl("case comment \(form) NOTMINE", as: node.client(link))
+            let later = try await scene.reply("SORRY", on: form)
+            check(later.text, has: "NOTMINE")
+            check(later.raw + later.text, lacks: "PILLS")
         }
     }
 

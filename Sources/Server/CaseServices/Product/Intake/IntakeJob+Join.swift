@@ -147,11 +147,11 @@ extension IntakeJob {
             text: text,
             interaction: contact.interaction(raw: raw, beside: text)
         )
-        // A new Cc recipient gets the earlier messages. A case's number and a From that anybody can
-        // forge must not be enough to become one.
+        // A new Cc recipient gets the earlier messages. A case's ID, or an email to a third party,
+        // and a From that anybody can forge must not be enough to become one.
+        let isByID = hints.contains(record.id) || !chain.isEmpty || isByFormerID
         if contact.origin?.proof != .proved,
-            hints.contains(record.id) || !chain.isEmpty || isByFormerID,
-            answered(on: record.id).isEmpty
+            !believesFrom || isByID && (answered(on: record.id).isEmpty || answersForward)
         {
             let known = record.copies.map { $0.lowercased() }
             message.interaction?.info.removeAll {

@@ -34,8 +34,10 @@ extension IntakeJob {
         let customer = isFollowUp && senderRole == .otherAddress ? ended?.requesterOfNewCase : nil
         var interaction = contact.interaction(raw: raw, beside: text)
         // Drop the Cc recipients if the customer wrote from a secondary address. Only their main
-        // address may add any.
-        if customer != nil { interaction.info.removeAll { $0.name == Interaction.copy } }
+        // address may add any. A forger would name themselves, and read the replies.
+        if customer != nil || !believesFrom {
+            interaction.info.removeAll { $0.name == Interaction.copy }
+        }
         var new = NewCase(
             title: title == contact.sender.displayName ? name : title,
             requester: customer

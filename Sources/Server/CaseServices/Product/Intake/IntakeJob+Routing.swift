@@ -53,17 +53,34 @@ extension IntakeJob {
             .filter { $0.caseID == id && $0.isGenuine(secret: secret) }
     }
 
+    /// Whether the incoming mail refers to one that forwarded a message of the case.
+    func namesForward(of record: CaseRecord) async throws -> Bool {
+        guard let shard = context.shard(of: record.id) else { return false }
+        let ours = answered(on: record.id).filter { $0.entry > 0 }
+        // A forward begins a thread of its own, so only a thread's first email can be one.
+        let hasThread = answered(on: record.id).contains { $0.entry == 0 }
+        guard !hasThread, let first = ours.first else { return false }
+        let read = ReadOutboundMessage(id: record.id, entry: first.entry, copy: first.copy)
+        return try await context.query(read, of: shard)?.forwarded != nil
+    }
+
     /// Whether this is a person's answer to an email that went to the case's present address. A
     /// case's ID shows nothing, because a visitor knows it and can forge From.
     func answersEmail(of record: CaseRecord) async throws -> Bool {
         guard contact.channel == .email, contact.automatic == .none else { return false }
-        // Some autoresponders declare themselves only by asking for no automatic answer.
-        guard contact.allowsAutomaticAnswer || contact.isThroughList else { return false }
+        // Some autoresponders declare themselves only by asking for no automatic answer, or in
+        // the subject.
+        let subject = contact.title.lowercased()
+        guard contact.allowsAutomaticAnswer || contact.isThroughList,
+            !Self.automaticSubjects.contains(where: subject.hasPrefix)
+        else { return false }
         let (ours, isProved) = (answered(on: record.id), contact.origin?.proof == .proved)
-        // An outsider in Cc has our Message-IDs too, and can forge From.
+        // An outsider in Cc or with a forward has our Message-IDs too, and can forge From.
         let centre = MailCentre(domains: context.system.machine.state.mailDomains)
         let hasOutsiders = record.copies.contains { !centre.isOwnDomain(of: $0) }
-        guard isProved || ours.allSatisfy({ $0.copy == 0 }), believesFrom || !hasOutsiders else {
+        guard isProved || ours.allSatisfy({ $0.copy == 0 }) && !answersForward,
+            believesFrom || !hasOutsiders
+        else {
             return false
         }
         // A former customer has our earlier emails, and the thread's ID, whose entry is 0.
@@ -148,6 +165,13 @@ extension IntakeJob {
         }
         return nil
     }
+
+    /// The beginnings of the subjects that mail programs give to their automatic replies.
+    private static let automaticSubjects = [
+        "automatic reply:", "auto reply:", "auto-reply:", "autoreply:", "auto:", "out of office",
+        "autosvar:", "automatiskt svar:", "automatisk svar:", "automatische antwort:",
+        "réponse automatique",
+    ]
 
     /// The maximum length of a follow-up chain to traverse. Beyond it, a new case is created.
     private static let followUpsMax = 32

@@ -25,6 +25,8 @@ struct IntakeJob: Sendable {
     var isReread = false
     /// True if the mail reaches its case by the ID that the case had before a restore.
     var isByFormerID = false
+    /// True if the mail names a forward's Message-ID, which a third party has and the customer has not.
+    var answersForward = false
     /// False if the caller chose the queue.
     var isRoutedByAddress = true
     /// Another queue's case with the same email. If set, the email creates a case that links to it.
@@ -99,6 +101,7 @@ struct IntakeJob: Sendable {
             guard contact.report == nil else { return try await refuseReport() }
             return try await create()
         }
+        answersForward = try await namesForward(of: target)
         if try await answersEmail(of: target) { addressee = target.requester.principal }
         return try await join(try await withFollowUps(target), saying: contact.text)
     }

@@ -81,11 +81,13 @@ extension ReadOutboundMessage: ShardQuery {
         if found.role == .intake, case .commentAdded(let message, _) = found.event {
             outbound.offered = message.articles?.offered.map(\.id) ?? []
         }
-        if copy > 0 { outbound.history = try history(for: outbound.recipient, of: record, shard) }
+        if copy > 0 {
+            outbound.history = try history(for: outbound.recipient, of: outbound.record, shard)
+        }
         // An acknowledgement repeats nothing, because the sender's address may be forged.
         if outbound.isAnswer, outbound.forwarded == nil, outbound.history.isEmpty {
             let copy = copy > 0 ? outbound.recipient : nil
-            outbound.answered = try answered(by: found, for: copy, of: record, shard)
+            outbound.answered = try answered(by: found, for: copy, of: outbound.record, shard)
         }
         return outbound
     }
