@@ -68,7 +68,7 @@ def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
     expect(page.locator(".moves > .more > div > :first-child > summary")).to_be_focused()
     page.keyboard.press("Escape")
     page.get_by_role("button", name="Resolve", exact=True).click()
-    eva.see("Case resolved", "#strip")
+    eva.see("Case resolved without a reply", "#strip")
     eva.see("The next one", "#title")
     pictures(eva, "resolved")
     undo("Reopen")

@@ -37,6 +37,9 @@ struct StepResult: Component {
         let owner = record.flatMap { $0.owner.isEmpty ? nil : content.name(of: $0.owner) }
         let queue = record.map { content.allQueues.title(of: $0.queue) }
         return switch ActionName(label: done) {
+        case .proposeSolution
+        where record?.lastMessage?.customers == true && record?.channel != .call:
+            (t("Case resolved without a reply"), "reopen")
         case .proposeSolution: (t("Case resolved"), "reopen")
         case .park: (t("Case parked"), "resume")
         case .waitForExternal: (t("Waiting on a third party"), "resume")

@@ -62,7 +62,8 @@ struct Ring: Equatable, Sendable {
         return Ring(
             record: record,
             title: t("Chat from \(t.customer(of: record))"),
-            detail: record.preview,
+            // After an AI agent's offer, the title has the visitor's words.
+            detail: record.lastMessage?.customers == false ? record.title : record.preview,
             buttons: [
                 Button(label: t("Accept"), effect: .take("accept")),
                 Button(label: t("Decline"), effect: .dismiss("decline")),
