@@ -110,18 +110,19 @@ import Testing
 
             let anns = try await seen(target, by: toAnn.link) + answer(target, "TOANN3").email.text
             for words in ["ANN3", "ANN5"] { check(anns, has: words) }
-            // A token is random, and may spell a name.
-            let plain = anns.replacing(/ccl_[\w\-]+/, with: "")
-            for words in ["BEN", "ben@", "CHAT", bens, call, chat.id] { check(plain, lacks: words) }
+            // A token or a case id may spell a name by chance.
+            func plain(_ text: String) -> String {
+                text.replacing(/ccl_[\w\-]+|[0-9A-Z]{13}/, with: "")
+            }
+            for words in ["BEN", "ben@", "CHAT"] { check(plain(anns), lacks: words) }
+            for id in [bens, call, chat.id] { check(anns, lacks: id) }
             let (byBen, byVisitor) = try await (
                 seen(bens, by: toBen.link), seen(chat.id, by: chat.visitor)
             )
-            for words in ["ANN", "ann@", target, twin] {
-                check(byBen.replacing(bens, with: ""), lacks: words)
-            }
-            for words in ["ANN", "BEN", target] {
-                check(byVisitor.replacing(chat.id, with: ""), lacks: words)
-            }
+            for words in ["ANN", "ann@"] { check(plain(byBen), lacks: words) }
+            for id in [target, twin] { check(byBen, lacks: id) }
+            for words in ["ANN", "BEN"] { check(plain(byVisitor), lacks: words) }
+            check(byVisitor, lacks: target)
             try await node.ctl("case show \(target)", as: toTwin.link, refuses: "no such case")
 
             check(try await centre.ctl("case undo-merge \(bens)")[0]["status"], is: "open")

@@ -1,5 +1,8 @@
 import CaseClient
+import CaseServer
 import Foundation
+import Primitives
+import ProcessSupport
 import Testing
 
 extension TestNode {
@@ -49,6 +52,8 @@ extension TestNode {
             as: client("none"),
             at: at
         )
+        // Tests count on the next case being the newer one, also in another shard.
+        try await leaveTick(of: CaseID(receipt["caseId"].text), at: node.time)
         return (receipt["caseId"].text, client(receipt["token"].text))
     }
 

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseServer
 import Foundation
 import ProcessSupport
 import Testing
@@ -11,8 +12,11 @@ extension TestNode {
             let token = try await admin.add("door", .intake)
             intakeToken.withLock { $0 = token }
         }
-        return try await client(#require(intakeToken.value)).intake
+        let response = try await client(#require(intakeToken.value)).intake
             .submit(.mail(Array(email.utf8)), queue: queue)
+        // Tests count on the next case being the newer one, also in another shard.
+        try await leaveTick(of: response.caseID, at: node.time)
+        return response
     }
 
     /// Makes the node write its email to a folder. A queue sends only if it has an address.
