@@ -170,11 +170,13 @@ struct MembershipTests {
         #expect(map[0] == [1, 2, 3, 4, 5])
         #expect(map.dropFirst().allSatisfy { $0.count == 3 })
         for id in UInt64(1)...5 {
+            // A node closes the replica of a shard that has moved away in the background.
+            try await eventually {
+                let groups = try await cluster.status(at: id).groups
+                return groups.allSatisfy { $0.held == $0.voters.contains(id) }
+            }
             let status = try await cluster.status(at: id)
             #expect(status.groups.map(\.voters) == map)
-            let held = status.groups.filter(\.held).map(\.group)
-            let voted = status.groups.filter { $0.voters.contains(id) }.map(\.group)
-            #expect(held == voted)
             // Poll until the node has deleted the files of shards that it no longer holds.
             for group in status.groups.dropFirst() where !group.voters.contains(id) {
                 let store = try cluster.options(id).dataDirectory + "/store"

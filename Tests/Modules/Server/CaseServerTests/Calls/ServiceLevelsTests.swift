@@ -98,7 +98,7 @@ import Testing
             try await node.add("eva", .agent, teams: ["default"]),
             try await node.add("bo", .agent, teams: ["default"])
         )
-        try await node.putQueue("quick") { $0.absentTime = "1s" }
+        try await node.putQueue("quick")
         let ids = [try await make(node, boss), try await make(node, boss)]
         for (id, agent, presence) in [(ids[0], eva, Presence.offline), (ids[1], bo, .available)] {
             _ = try await node.execute(id, .assignToMe(TakeAction()), token: agent)
@@ -106,6 +106,8 @@ import Testing
                 $0.presence = presence
             }
         }
+        // Shorten the time only now, because Bo too was absent when he took his case.
+        try await node.putQueue("quick") { $0.absentTime = "1s" }
         // Eva's case goes to Bo, who is present.
         try await eventually { try await node.get(ids[0], token: boss).owner != "eva" }
         let history = try await node.call(CasesMethods.history, token: boss) {

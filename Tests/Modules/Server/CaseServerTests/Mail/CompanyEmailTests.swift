@@ -65,14 +65,16 @@ extension MailTests {
             let id = try await submit(scene, "1@kund.example", headers).caseIDText
             try await reply(scene, id, "Vilken lampa?")
             try await eventually { scene.relay.mails.count == 2 }
-            let link = try #require(try scene.mails()[0].text.firstMatch(of: /ccl_\S+/)).output
+            let first = try #require(try taken(scene)["rolf@kund.example"])
+            let link = try #require(first.text.firstMatch(of: /ccl_\S+/)).output
             let words = TextAction.with { $0.text = "My door code is 4711. \(link)" }
             _ = try await scene.node.execute(id, .comment(words), token: String(link))
             try await reply(scene, id, "Tack.")
             try await eventually { scene.relay.mails.count == 4 }
-            let texts = try scene.mails().map(\.fullText)
-            #expect(texts[2].contains("> My door code is 4711. [removed]"))
-            #expect(texts[3].hasPrefix("Tack.") && !texts[3].contains("4711"))
+            let own = try #require(try taken(scene)["rolf@kund.example"]).fullText
+            let copy = try #require(try taken(scene)["ben@kund.example"]).fullText
+            #expect(own.contains("> My door code is 4711. [removed]"))
+            #expect(copy.hasPrefix("Tack.") && !copy.contains("4711"))
         }
     }
 

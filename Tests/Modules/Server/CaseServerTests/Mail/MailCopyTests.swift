@@ -12,12 +12,10 @@ extension MailTests {
         List-Id: Club <club.lists.example>\r\n
         """
 
-    /// Returns the mails that the relay received, keyed by recipient.
-    private func taken(_ scene: Scene) throws -> [String: IncomingContact] {
-        let recipients = scene.relay.commands.filter { $0.hasPrefix("RCPT") }
-            .map { String($0.dropFirst("RCPT TO:<".count).prefix { $0 != ">" }) }
+    /// Returns the last mail that the relay received for each recipient.
+    func taken(_ scene: Scene) throws -> [String: IncomingContact] {
         let mails = try scene.mails()
-        return Dictionary(zip(recipients, mails)) { $1 }
+        return Dictionary(zip(scene.relay.recipients, mails)) { $1 }
     }
 
     private func say(

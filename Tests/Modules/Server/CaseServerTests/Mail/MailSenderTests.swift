@@ -1,6 +1,7 @@
 import CaseAPI
 import Foundation
 import Mail
+import TestSupport
 import Testing
 
 @testable import CaseServer
@@ -140,7 +141,7 @@ extension MailTests {
     /// acknowledgements. Acknowledgements are therefore rate-limited and contain no text from the
     /// incoming mail.
     @Test func acknowledgementsAreRateLimitedAndQuoteNothing() async throws {
-        try await withNode { scene in
+        try await withinOneHour { scene, isSameHour in
             try await scene.node.set("acknowledgements", to: "3")
             let words = "parcel.example"
             for number in 1...6 {
@@ -154,6 +155,7 @@ extension MailTests {
                 #expect(made.outcome == .created)
                 if number <= 3 { _ = try await awaitDeliveries(scene, made.caseIDText, 1) }
             }
+            guard isSameHour() else { return }
             // An address that appears only in Reply-To gets no acknowledgement.
             try await scene.node.set("acknowledgements", to: "")
             let elsewhere = try await submit(
@@ -169,15 +171,31 @@ extension MailTests {
 
     /// A loop between two autoresponders stops after a fixed number of mails.
     @Test func autoresponderLoopStops() async throws {
-        try await withNode { scene in
+        try await withinOneHour { scene, isSameHour in
             for number in 1...7 {
                 _ = try await submit(scene, "\(number)@kund.example", text: "Thank you! \(number)")
             }
             let last = try await submit(scene, "8@kund.example", from: "eva@kund.example")
+            guard isSameHour() else { return }
             _ = try await awaitDeliveries(scene, last.caseIDText, 1)
+            // Mails leave side by side, so the last one may have overtaken another.
+            try await eventually {
+                try await scene.node.call(CasesMethods.mails, token: scene.agent).count == 0
+            }
             let recipients = scene.relay.commands.filter { $0.hasPrefix("RCPT") }
             #expect(recipients.filter { $0.contains("rolf@") }.count == 4)
             #expect(recipients.filter { $0.contains("eva@") }.count == 1)
         }
+    }
+
+    /// The limits on acknowledgements start anew at each full hour. If one passes, `body` must
+    /// return without counting, and runs again on a new node.
+    private func withinOneHour(
+        _ body: (Scene, _ isSameHour: @escaping () -> Bool) async throws -> Void
+    ) async throws {
+        let hour = Int(Date().timeIntervalSince1970) / 3_600
+        let isSameHour: @Sendable () -> Bool = { Int(Date().timeIntervalSince1970) / 3_600 == hour }
+        try await withNode { scene in try await body(scene, isSameHour) }
+        if !isSameHour() { try await withinOneHour(body) }
     }
 }

@@ -47,12 +47,13 @@ import Testing
         }
         #expect(exported == Set(families.map(\.name)))
         // Poll until the metrics count all cases. A case is counted only after its SQLite
-        // transaction commits, which a leader may delay briefly.
+        // transaction commits, which a leader may delay briefly. It is counted twice if its shard
+        // moves to a node that is scraped later.
         var pages = try await rig.nodes.asyncMap { try await Self.page(of: $0.node) }
         // Also retry until the three Raft groups have three leaders in total. The sum can be off if
         // leadership moves while the nodes are being scraped. A node serves before it is ready: it
         // first waits for a heartbeat that shows it has caught up.
-        while pages.reduce(0, { $0 + $1.sum("casecluster_cases") }) < 12
+        while pages.reduce(0, { $0 + $1.sum("casecluster_cases") }) != 12
             || pages.reduce(0, { $0 + $1.sum("casecluster_group_is_leader") }) != 3
             || pages.contains(where: { $0.sum("casecluster_node_ready") != 1 })
         {

@@ -1,6 +1,7 @@
 import CaseAPI
 import DiskSimulator
 import Foundation
+import ProcessSupport
 import RPC
 import TestSupport
 import TestTraits
@@ -183,7 +184,8 @@ import Testing
     /// A test that throws drops its node without stopping it.
     @Test func aDroppedNodeStopsBeforeItsDirectoryIsDeleted() async throws {
         let (tokenPath, port) = try await {
-            let node = try await RunningNode.start().node
+            // Any connection may get a port that the kernel chose, as soon as it is free again.
+            let node = try await RunningNode.start { $0.listenPort = freePort() }.node
             return (node.adminTokenPath, try #require(RPCTarget(node.address)).port)
         }()
         try await eventually { !FileManager.default.fileExists(atPath: tokenPath) }

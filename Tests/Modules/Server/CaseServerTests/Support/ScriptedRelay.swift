@@ -13,6 +13,7 @@ struct ScriptedRelay: Sendable {
     private struct Heard {
         var commands: [String] = []
         var mails: [String] = []
+        var recipients: [String] = []
     }
 
     private let heard: Locked<Heard>
@@ -31,13 +32,19 @@ struct ScriptedRelay: Sendable {
                     if let tls {
                         try channel.pipeline.syncOperations.addHandler(TLSHandler(context: tls))
                     }
+                    let recipient = Locked("")
                     let handler = ByteToMessageHandler(Lines())
                     try channel.pipeline.syncOperations.addHandler(handler)
                     try channel.pipeline.syncOperations.addHandler(
                         Conversation(script: script) { line, isMail in
+                            if !isMail, line.hasPrefix("RCPT") {
+                                let address = line.dropFirst("RCPT TO:<".count).prefix { $0 != ">" }
+                                recipient.withLock { $0 = String(address) }
+                            }
                             heard.withLock {
                                 if isMail {
                                     $0.mails.append(line)
+                                    $0.recipients.append(recipient.value)
                                 } else {
                                     $0.commands.append(line)
                                 }
@@ -54,6 +61,9 @@ struct ScriptedRelay: Sendable {
     var commands: [String] { heard.withLock { $0.commands } }
     /// All mails received, whether accepted or refused, with LF line endings.
     var mails: [String] { heard.withLock { $0.mails } }
+    /// The recipient of each of `mails`. The order of `commands` does not tell, because
+    /// connections overlap.
+    var recipients: [String] { heard.withLock { $0.recipients } }
 
     func stop() async throws { try await channel.close() }
 
