@@ -145,7 +145,9 @@ def test_each_node_that_is_rolled_back_to_a_snapshot_stops_and_rejoins(peers):
         shutil.rmtree(peers.work / f"data-{node}")
         peers.start([node])
         until(f"node {node} is ready", lambda node=node: is_ready(node))
-    assert peers.voters() == {4, 5, 6} and len(peers.ctl("sara", "case", "list")) == 12
+    # The status shows the last node's own replicas, which learn of a change after their leaders.
+    until("only the successors vote", lambda: peers.voters() == {4, 5, 6})
+    assert len(peers.ctl("sara", "case", "list")) == 12
 
 
 def test_a_disk_that_is_lost_again_during_its_replacement_is_replaced(peers):

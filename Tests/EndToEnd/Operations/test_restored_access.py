@@ -67,7 +67,8 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay):
         report = cluster.offline(1, "restore", "backup", "--replace", "--at", time)
         assert (report["removed_staff"], report["limited_staff"]) == (["admin", "ida", "rolf"], ["mia"])
         start(cluster)
-        staff = {found["name"]: (found["role"], found["admin"]) for found in until("the new admin token", lambda: admin("agent list"))}
+        until("a new admin token", (cluster.work / "data-1/admin.token").exists)
+        staff = {found["name"]: (found["role"], found["admin"]) for found in admin("agent list")}
         assert "rolf" not in staff and staff["mia"] == staff["eva"] == ("agent", False)
         assert not works(old_key)
     assert [works(token) for token in (kept, of_removed_widget, session)] == [True, False, False]
