@@ -13,6 +13,9 @@ from cluster import ROOT, Cluster  # noqa: E402
 from mailsystem import MailSystem, Relay  # noqa: E402
 from rig import Rig  # noqa: E402
 
+# Long tests that would otherwise come last, and keep one worker busy after the other has ended.
+EARLY = {"test_no_client_sees_an_upgrade_or_a_rollback", "test_the_demo_passes_its_own_checks"}
+
 
 def pytest_addoption(parser):
     parser.addoption("--pictures", type=pathlib.Path, help="saves the desk's screenshots in this folder")
@@ -25,6 +28,11 @@ def pytest_itemcollected(item):
         item.add_marker(pytest.mark.xdist_group("browser"))  # One worker runs them all, one at a time.
     if mark := item.get_closest_marker("release"):
         assert f"job_{mark.kwargs.get('job')}()" in (ROOT / "Deploy/Scripts/release-jobs").read_text(), f"{item.nodeid} names no release job"
+
+
+def pytest_collection_modifyitems(items):
+    """xdist hands out the groups first, and then the other tests in this order."""
+    items.sort(key=lambda item: item.name not in EARLY)
 
 
 def pytest_terminal_summary(terminalreporter):

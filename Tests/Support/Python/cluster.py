@@ -41,10 +41,14 @@ class Refused(Exception):
 
 def until(what, found, seconds=PATIENCE_SECONDS):
     """Calls `found` until its result is true, and returns that result."""
-    deadline = time.monotonic() + seconds
+    began = asked = time.monotonic()
     while not (result := found()):
-        assert time.monotonic() < deadline, f"timed out: {what}"
-        time.sleep(0.05)
+        now = time.monotonic()
+        assert now < began + seconds, f"timed out: {what}"
+        # A costly check, such as casectl, would starve the nodes that it waits for, so its pause grows with the wait.
+        # A cheap one stays frequent, because some tests must catch a short state.
+        time.sleep(max(0.05, min(3 * (now - asked), (now - began) / 5, 0.5)))
+        asked = time.monotonic()
     return result
 
 
