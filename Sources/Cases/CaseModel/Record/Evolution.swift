@@ -372,7 +372,8 @@ extension CaseRecord {
         // when work starts.
         if to != .escalated && to != .assigned {
             // An agent who could undo the merge would get the case.
-            isWithSupervisor = isForSupervisors && (ownerRole == .supervisor || action == .merge)
+            let isMerged = action == .merge || to == .archived && mergedInto != nil
+            isWithSupervisor = isForSupervisors && (ownerRole == .supervisor || isMerged)
             escalation = nil
         }
         // A case that loses its owner rejoins the queue, ordered by when the customer began waiting
