@@ -174,19 +174,20 @@ extension IntakeJob {
                 return ""
             }
         }
-        guard let uri = acknowledgedAddress else { return "" }
+        // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
+        guard let uri = acknowledgedAddress,
+            (try? await context.allowsAcknowledgement(to: uri, key: key)) == true
+        else { return "" }
         // Anybody can write a stranger's address beside a name that is an advertisement. One word
         // of letters is too little for that.
         var greeting = Greeting(new.requester.name)
         if contact.origin?.proof != .proved || !contact.isOwnWord { greeting.name = "" }
-        let text = await context.acknowledgementText(
+        return await context.acknowledgementText(
             template,
             for: new,
             greeting: greeting,
             language: contact.language
         )
-        // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
-        return (try? await context.allowsAcknowledgement(to: uri, key: key)) == true ? text : ""
     }
 
     /// False if neither the queue, its AI agent nor any trigger would acknowledge the mail.

@@ -53,13 +53,13 @@ extension IntakeJob {
             .filter { $0.caseID == id && $0.isGenuine(secret: secret) }
     }
 
-    /// Whether the incoming mail refers to one that forwarded a message of the case.
+    /// Whether an unproved mail refers to one that forwarded a message of the case.
     func namesForward(of record: CaseRecord) async throws -> Bool {
-        guard let shard = context.shard(of: record.id) else { return false }
-        let ours = answered(on: record.id).filter { $0.entry > 0 }
-        // A forward begins a thread of its own, so only a thread's first email can be one.
-        let hasThread = answered(on: record.id).contains { $0.entry == 0 }
-        guard !hasThread, let first = ours.first else { return false }
+        let ours = contact.origin?.proof == .proved ? [] : answered(on: record.id)
+        // A forward begins a thread of its own, so it lacks the case's thread, whose entry is 0.
+        guard let first = ours.first, ours.allSatisfy({ $0.entry > 0 }),
+            let shard = context.shard(of: record.id)
+        else { return false }
         let read = ReadOutboundMessage(id: record.id, entry: first.entry, copy: first.copy)
         return try await context.query(read, of: shard)?.forwarded != nil
     }

@@ -25,7 +25,7 @@ struct IntakeJob: Sendable {
     var isReread = false
     /// True if the mail reaches its case by the ID that the case had before a restore.
     var isByFormerID = false
-    /// True if the mail names a forward's Message-ID, which a third party has and the customer has not.
+    /// True if an unproved mail names a forward's Message-ID, which only a third party has.
     var answersForward = false
     /// False if the caller chose the queue.
     var isRoutedByAddress = true
