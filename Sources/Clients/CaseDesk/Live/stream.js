@@ -92,9 +92,10 @@ async function viewsOfTabs() {
 
 // Counts this tab's requests for the stream. Only the newest one waits for its turn again after it has lost the stream.
 let requests = 0;
+const lockRetryMilliseconds = 3000;
 function listen(steal) {
   const own = ++requests;
-  let source, timer, isLost = false, isOver = false;
+  let source, timer, isLost = false, isOver = false, wasHeld = false;
   // The start ends with the first resume token, with a failure, or when another request takes the stream.
   const start = Promise.withResolvers();
   if (steal) track(start.promise);
@@ -123,6 +124,7 @@ function listen(steal) {
     source.addEventListener("over", () => { source.close(); addEventListener("focus", open, { once: true }); });
   };
   const isHeld = navigator.locks.request(`cases ${reader}`, { steal }, () => {
+    wasHeld = true;
     // A newer request of this tab is waiting behind this one.
     if (own !== requests) return start.resolve();
     open();
@@ -134,7 +136,11 @@ function listen(steal) {
     source?.close();
     clearTimeout(timer);
     removeEventListener("focus", open);
-    if (own === requests) listen(false);
+    // WebKit refuses every request of a page that is being left, so asking again at once would never end. The timer ends
+    // with the page.
+    const again = () => own === requests && listen(false);
+    if (wasHeld) again();
+    else setTimeout(again, lockRetryMilliseconds);
   });
 }
 
