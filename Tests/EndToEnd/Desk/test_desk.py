@@ -179,6 +179,19 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
         assert not screen.asked, f"{view} was asked for {screen.asked} times"
 
 
+def test_a_page_whose_locks_are_refused_stays_usable(node, browser, samples):
+    """WebKit refuses every lock to a page that is being left. Asking again at once froze the tab."""
+    eva = Screen(browser, samples[0])
+    eva.page.add_init_script("""
+      const request = navigator.locks.request.bind(navigator.locks);
+      window.refusals = 0;
+      navigator.locks.request = (name, ...rest) =>
+        name.startsWith("cases ") && !window.isAllowed && ++window.refusals < 1000 ? Promise.reject(new Error()) : request(name, ...rest);""")
+    eva.page.reload()
+    assert 0 < eva.page.evaluate("window.isAllowed = true, refusals") < 1000
+    until("the page has its stream", lambda: any(lock["name"].startswith("cases ") for lock in eva.page.evaluate("navigator.locks.query()")["held"]))
+
+
 def test_a_change_reaches_only_the_browsers_that_it_concerns(node):
     command = [
         f"{BIN}/casebench", "browsers", "--plaintext", "--server", node.cluster.address(1),
