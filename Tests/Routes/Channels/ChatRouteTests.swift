@@ -9,23 +9,6 @@ import TestTraits
 import Testing
 
 @Suite(.short) struct ChatRouteTests {
-    private func jwt(_ key: String) -> String {
-        func encode(_ bytes: [UInt8]) -> String {
-            Data(bytes).base64EncodedString().replacing("+", with: "-").replacing("/", with: "_")
-                .replacing("=", with: "")
-        }
-        let parts: [JSON] = [
-            ["alg": "HS256", "typ": "JWT"],
-            [
-                "sub": "17", "email": "ann.berg@example.com", "name": "Ann Berg",
-                "exp": 4_102_444_800,
-            ],
-        ]
-        let text = parts.map { encode($0.bytes) }.joined(separator: ".")
-        return
-            "\(text).\(encode(SHA256Digest(authenticating: Array(text.utf8), key: Array(key.utf8)).bytes))"
-    }
-
     @Test func aSignedVisitorChatsFromTheTerminal() async throws {
         try await withNode { node in
             let sam = try await node.add("sam", .supervisor)
@@ -39,7 +22,7 @@ import Testing
 
             try node.directory.write("One lamp", to: "receipt.txt")
             let chat = try await node.ctl(
-                "chat begin shop Hi --identity \(jwt(key)) --attach receipt.txt",
+                "chat begin shop Hi --identity \(siteJWT(key)) --attach receipt.txt",
                 as: node.client("none")
             )[0]
             let (id, visitor) = (chat["id"].text, node.client(chat["token"].text))

@@ -822,6 +822,15 @@ extension RestoreRequest {
     }
 }
 
+extension ResumeChatRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
+        try LimitCheck.size(self.identity.utf8.count, "identity", max: 4096)
+        try LimitCheck.size(self.guestCase.utf8.count, "guest_case", max: 320)
+        try LimitCheck.size(self.key.utf8.count, "key", max: 320)
+    }
+}
+
 extension RetryMailsRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)

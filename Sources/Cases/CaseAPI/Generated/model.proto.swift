@@ -1669,7 +1669,7 @@ public struct LiveChat: Hashable, Sendable, CallMessage {
     /// The widget's name.
     public var widget: String = ""
     /// True while replies go to the widget. False once an email or a message from the customer's page
-    /// has joined the case, or its customer has changed.
+    /// has joined the case, its customer has changed, or the visitor has ended the chat.
     public var isLive: Bool = false
     /// The visitor has seen all history entries up to this number.
     public var seenThrough: UInt64 = 0

@@ -361,6 +361,58 @@ public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "key", 3: "text", 4: "name", 5: "address", 6: "identity", 7: "form", 8: "subject", 9: "files", 10: "language", 11: "page", 12: "honeypot"] }
 }
 
+/// Names the person whose chat is wanted.
+public struct ResumeChatRequest: Hashable, Sendable, CallMessage {
+    /// The widget's name. Required.
+    public var widget: String = ""
+    /// A JWT, as in `BeginRequest`. Empty for a guest.
+    public var identity: String = ""
+    /// The ID of the case in which the caller has chatted as a guest. May be empty.
+    public var guestCase: String = ""
+    /// The key with which that chat began.
+    public var key: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.key)
+        writer.plain(3, self.guestCase)
+        writer.plain(2, self.identity)
+        writer.plain(1, self.widget)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.widget = try reader.plain(1)
+        self.identity = try reader.plain(2)
+        self.guestCase = try reader.plain(3)
+        self.key = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widget", 2: "identity", 3: "guest_case", 4: "key"] }
+}
+
+/// No options.
+public struct EndChatRequest: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// The empty response to `End`.
+public struct EndChatResponse: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
 /// Permission to upload the files of a first message.
 public struct UploadPermit: Hashable, Sendable, CallMessage {
     /// A token for Cases.Upload alone, valid for 10 minutes.
@@ -414,21 +466,25 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
     /// The visitor's token for that case. Empty for a form, and from `Send` unless the line went to a
     /// follow-up.
     ///
-    /// It serves for `Send`, Directory.Me, and Cases.Get, History, Watch, Upload, GetFile, MarkSeen,
+    /// It serves for `Send`, `End`, Directory.Me, and Cases.Get, History, Watch, Upload, GetFile, MarkSeen,
     /// Typing and Execute. It ends when somebody else from outside writes on the case, such as by
-    /// email; when the case changes its customer; when the widget is removed; and after 90 days. Calls
-    /// then fail with `not-found` or `unauthenticated`.
+    /// email; when the case changes its customer, or its guest signs in; with `End`; when the widget is
+    /// removed; and after 90 days. Calls then fail with `not-found` or `unauthenticated`.
     public var token: String = ""
     /// True if the case came above the widget's hourly limit, and waits in the trash for review. Don't
     /// promise a reply. Until then, `Send` and reads are refused with `visitor-limit`, `widget-cases`.
     public var suspended: Bool = false
     /// The case's number. 0 from `Send`.
     public var number: CaseNumber = 0
+    /// From `Resume`, the `sub` of the request's JWT. From `Begin`, that of the chat's customer. Empty
+    /// for a guest.
+    public var signedAs: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(330, self.number)
+        writer.plain(240, self.signedAs)
         writer.plain(4, self.suspended)
         writer.plain(3, self.token)
         writer.plain(2, self.version)
@@ -440,10 +496,11 @@ public struct VisitorReceipt: Hashable, Sendable, CallMessage {
         self.version = try reader.plain(2)
         self.token = try reader.plain(3)
         self.suspended = try reader.plain(4)
+        self.signedAs = try reader.plain(240)
         self.number = try reader.plain(330)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "token", 4: "suspended", 330: "number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "token", 4: "suspended", 330: "number", 240: "signed_as"] }
 
     /// The case that has the message.
     public var caseID: CaseID {
@@ -459,4 +516,6 @@ package enum VisitorsMethods {
     package static let begin = ProtocolMethod<BeginRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Begin")
     package static let prepareUploads = ProtocolMethod<BeginRequest, UploadPermit>(path: "/casecluster.v1.Visitors/PrepareUploads")
     package static let send = ProtocolMethod<SendLineRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Send")
+    package static let resume = ProtocolMethod<ResumeChatRequest, VisitorReceipt>(path: "/casecluster.v1.Visitors/Resume")
+    package static let end = ProtocolMethod<EndChatRequest, EndChatResponse>(path: "/casecluster.v1.Visitors/End")
 }

@@ -339,6 +339,9 @@ message WidgetButtonsRequest
 message WidgetButtons
 message WidgetButton
 message BeginRequest
+message ResumeChatRequest
+message EndChatRequest
+message EndChatResponse
 message UploadPermit
 message SendLineRequest
 message VisitorReceipt
@@ -1649,6 +1652,10 @@ field BeginRequest 9 files files string repeated
 field BeginRequest 10 language language string plain
 field BeginRequest 11 page page string plain
 field BeginRequest 12 honeypot honeypot bool plain
+field ResumeChatRequest 1 widget widget string plain
+field ResumeChatRequest 2 identity identity string plain
+field ResumeChatRequest 3 guest_case guestCase string plain
+field ResumeChatRequest 4 key key string plain
 field UploadPermit 1 token token string plain
 field SendLineRequest 1 idempotency_key idempotencyKey string plain
 field SendLineRequest 2 text text string plain
@@ -1657,6 +1664,7 @@ field VisitorReceipt 1 case_id caseId string plain
 field VisitorReceipt 2 version version uint64 plain
 field VisitorReceipt 3 token token string plain
 field VisitorReceipt 4 suspended suspended bool plain
+field VisitorReceipt 240 signed_as signedAs string plain
 field VisitorReceipt 330 number number uint64 plain
 field grpc.health.v1.HealthCheckRequest 1 service service string plain
 field grpc.health.v1.HealthCheckResponse 1 status status grpc.health.v1.HealthCheckResponse.ServingStatus plain
@@ -1797,5 +1805,7 @@ method /casecluster.v1.Visitors/Buttons WidgetButtonsRequest WidgetButtons
 method /casecluster.v1.Visitors/Begin BeginRequest VisitorReceipt
 method /casecluster.v1.Visitors/PrepareUploads BeginRequest UploadPermit
 method /casecluster.v1.Visitors/Send SendLineRequest VisitorReceipt
+method /casecluster.v1.Visitors/Resume ResumeChatRequest VisitorReceipt
+method /casecluster.v1.Visitors/End EndChatRequest EndChatResponse
 method /grpc.health.v1.Health/Check grpc.health.v1.HealthCheckRequest grpc.health.v1.HealthCheckResponse
 """###

@@ -12,6 +12,10 @@ package enum FieldName {
     package static let requesterPhone = "requester.phone"
     /// The verification of the customer. Events store the address as the value.
     package static let requesterVerified = "requester.verified"
+    /// A chat's guest has signed in on the site. Events store the site's ID of the user as the value.
+    package static let requesterSignedIn = "requester.signed-in"
+    /// The visitor has ended the chat.
+    package static let chatEnded = "chat.ended"
     /// The priority. Events store its label as the value.
     package static let priority = "priority"
     /// The flag that marks the customer's final message as unread.

@@ -47,6 +47,7 @@ extension CaseRecord {
     mutating func applyToChat(_ event: CaseEvent, number: UInt64, by actor: Actor, at: Timestamp) {
         if case .created(let new) = event, !new.chatWidget.isEmpty {
             chat = LiveChatRecord(widget: new.chatWidget)
+            chat?.holder = new.chatHolder
         }
         guard var chat else { return }
         // The case waits for the customer only if a reply is the last thing that happened.
@@ -79,6 +80,9 @@ extension CaseRecord {
             (chat.isOver, chat.emailAt) = (true, nil)
             (chat.missedThrough, chat.lastReply) = (max(chat.missedThrough, chat.lastReply), 0)
         case .fieldChanged(FieldName.requesterVerified, _, _): chat.isOver = true
+        case .fieldChanged(FieldName.requesterSignedIn, _, _): chat.wasGuests = true
+        case .fieldChanged(FieldName.chatEnded, _, _):
+            (chat.isOver, chat.isEndedByVisitor) = (true, true)
         case .fieldChanged(FieldName.requesterAddress, _, _):
             if chat.hasUnseenReply, mailAddress != nil { chat.emailAt = chat.emailAt ?? at }
         default: break

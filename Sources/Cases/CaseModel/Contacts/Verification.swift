@@ -5,7 +5,8 @@ import Primitives
 // A channel that can't vouch for its sender names them anonymously, beside the address that they
 // gave. The case then stands under that address at once, so that staff, export and erasure find it.
 // The customer stays unverified until somebody shows that they read our emails at that address.
-// Staff's edits and phone calls change nothing about that.
+// The site can vouch for a chat's guest too, when they sign in. Staff's edits and phone calls change
+// nothing about that.
 
 extension PrincipalID {
     /// True for a customer who is known only by a name or an invalid number. Namesakes share it.
@@ -88,7 +89,44 @@ extension CaseRecord {
     }
 }
 
+extension CaseLimits {
+    /// A guest's chat without an address goes to whoever signs in within this time after its last
+    /// message. Later on, that is more likely the next user of a shared computer.
+    package static let guestSignInTime = TimeSpan.seconds(3600)
+}
+
+extension CaseRecord {
+    /// Whether this guest's chat may become that of the customer with `address`, who has signed in
+    /// in the same browser. A chat under another address may be another person's, who gets its emails.
+    package func maySignIn(address: String, at now: Timestamp) -> Bool {
+        guard isUnverified, isLiveChat, let signed = ContactURI.mail(address) else { return false }
+        guard requester.address.isEmpty else { return ContactURI.mail(requester.address) == signed }
+        return now < (lastMessage?.at ?? createdAt) + CaseLimits.guestSignInTime
+    }
+}
+
 extension CommandContext {
+    func checkSignIn() throws(CaseRefusal) {
+        guard case .signIn(_, _, let address) = command.action else { return }
+        guard record.maySignIn(address: address, at: at) else {
+            throw .invalid(field: "identity", reason: "may be another person's than the chat")
+        }
+    }
+
+    /// The site's name and address replace those that the guest has typed.
+    func signInEvents(as subject: String, name: String, address: String) -> [CaseEvent] {
+        let old = record.requester
+        var events: [CaseEvent] = []
+        if !name.isEmpty, !name.hasSameBytes(as: old.name) {
+            events.append(.fieldChanged(name: FieldName.requesterName, from: old.name, to: name))
+        }
+        if old.address.isEmpty {
+            events.append(.fieldChanged(name: FieldName.requesterAddress, from: "", to: address))
+        }
+        events.append(.fieldChanged(name: FieldName.requesterSignedIn, from: "", to: subject))
+        return events
+    }
+
     /// Adds the verification to the events of a command that verifies the customer. Marks
     /// the messages of a customer who is still unverified.
     func verifying(_ events: [CaseEvent]) -> [CaseEvent] {

@@ -1508,7 +1508,8 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
     /// The widget's name.
     package var widget: String
     /// True once the conversation has left the widget: an email or a message from the customer's page
-    /// has joined the case, or its customer has changed. The visitor's token then opens nothing.
+    /// has joined the case, its customer has changed, or the visitor has ended the chat. The visitor's
+    /// token then opens nothing.
     package var isOver: Bool
     /// The visitor has seen all entries up to this one.
     package var seenThrough: UInt64
@@ -1524,6 +1525,13 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
     package var mailDomain: String
     /// See `ChatReply.setsPending`.
     package var setsPending: Bool
+    /// The ID in the visitor's tokens: a digest of the key that began the chat. All their devices
+    /// share it, and with it their limits and their follow-up. Nil for a sample.
+    package var holder: PrincipalID?
+    /// True if the chat began as a guest's, who then signed in. The guest's key opens it no more.
+    package var wasGuests: Bool
+    /// True if the chat is over because the visitor has ended it.
+    package var isEndedByVisitor: Bool
 
     package init(
         widget: String = "",
@@ -1534,7 +1542,10 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
         lastReply: UInt64 = 0,
         emailAt: Timestamp? = nil,
         mailDomain: String = "",
-        setsPending: Bool = false
+        setsPending: Bool = false,
+        holder: PrincipalID? = nil,
+        wasGuests: Bool = false,
+        isEndedByVisitor: Bool = false
     ) {
         self.widget = widget
         self.isOver = isOver
@@ -1545,9 +1556,15 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
         self.emailAt = emailAt
         self.mailDomain = mailDomain
         self.setsPending = setsPending
+        self.holder = holder
+        self.wasGuests = wasGuests
+        self.isEndedByVisitor = isEndedByVisitor
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(242, self.isEndedByVisitor)
+        writer.plain(241, self.wasGuests)
+        writer.optional(240, self.holder)
         writer.plain(9, self.setsPending)
         writer.plain(8, self.mailDomain)
         writer.optional(7, self.emailAt)
@@ -1569,6 +1586,9 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
         self.emailAt = try reader.optional(7)
         self.mailDomain = try reader.plain(8)
         self.setsPending = try reader.plain(9)
+        self.holder = try reader.optional(240)
+        self.wasGuests = try reader.plain(241)
+        self.isEndedByVisitor = try reader.plain(242)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1581,6 +1601,9 @@ package struct LiveChatRecord: Hashable, Sendable, ProtoMessage {
         guard left.emailAt == right.emailAt else { return false }
         guard left.mailDomain.hasSameBytes(as: right.mailDomain) else { return false }
         guard left.setsPending == right.setsPending else { return false }
+        guard left.holder == right.holder else { return false }
+        guard left.wasGuests == right.wasGuests else { return false }
+        guard left.isEndedByVisitor == right.isEndedByVisitor else { return false }
         return true
     }
 

@@ -69,6 +69,8 @@ package enum ActionName: UInt8, ProtoEnumeration {
     case sendScheduledReply = 151
     case cancelScheduledReply = 152
     case holdReply = 153
+    case signIn = 240
+    case endChat = 241
 
     package var label: String {
         switch self {
@@ -134,6 +136,8 @@ package enum ActionName: UInt8, ProtoEnumeration {
         case .sendScheduledReply: "send-scheduled-reply"
         case .cancelScheduledReply: "cancel-scheduled-reply"
         case .holdReply: "hold-reply"
+        case .signIn: "sign-in"
+        case .endChat: "end-chat"
         }
     }
 }
@@ -698,6 +702,10 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case cancelScheduledReply(entry: UInt64, discard: Bool)
     /// The system makes a due reply that can't be sent a draft, and puts the case before its owner.
     case holdReply(HoldReason)
+    /// A chat's guest has signed in on the site, which vouches for them. The chat goes on.
+    case signIn(subject: String, name: String, address: String)
+    /// The visitor leaves the chat for good. The case goes on by email.
+    case endChat
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -763,6 +771,8 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case .sendScheduledReply: 151
         case .cancelScheduledReply: 152
         case .holdReply: 153
+        case .signIn: 240
+        case .endChat: 241
         }
     }
 
@@ -982,6 +992,15 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             writer.nest(152, since: end)
         case .holdReply(let value153):
             writer.put(153, value153)
+        case .signIn(let value1, let value2, let value3):
+            let end = writer.count
+            writer.plain(3, value3)
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(240, since: end)
+        case .endChat:
+            let end = writer.count
+            writer.nest(241, since: end)
         }
     }
 
@@ -1238,6 +1257,16 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 153:
             self = .holdReply(try reader.take())
+        case 240:
+            let outer = try reader.enter()
+            self = .signIn(subject: try reader.plain(1), name: try reader.plain(2), address: try reader.plain(3))
+            try reader.leave(outer)
+            try reader.advance()
+        case 241:
+            let outer = try reader.enter()
+            self = .endChat
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -1294,6 +1323,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
         case (.sendScheduledReply(let left1), .sendScheduledReply(let right1)): return left1 == right1
         case (.cancelScheduledReply(let left1, let left2), .cancelScheduledReply(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.holdReply(let left153), .holdReply(let right153)): return left153 == right153
+        case (.signIn(let left1, let left2, let left3), .signIn(let right1, let right2, let right3)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2) && left3.hasSameBytes(as: right3)
         default: return true
         }
     }
@@ -1523,6 +1553,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var spam: Spam?
         internal var visitor: Visitor?
         internal var chatWidget: String
+        internal var chatHolder: PrincipalID?
         internal var call: CallReport?
         internal var triggerRun: TriggerRun?
         internal var assistantLimit: TimeSpan?
@@ -1549,6 +1580,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             spam: Spam? = nil,
             visitor: Visitor? = nil,
             chatWidget: String = "",
+            chatHolder: PrincipalID? = nil,
             call: CallReport? = nil,
             triggerRun: TriggerRun? = nil,
             assistantLimit: TimeSpan? = nil,
@@ -1574,6 +1606,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.spam = spam
             self.visitor = visitor
             self.chatWidget = chatWidget
+            self.chatHolder = chatHolder
             self.call = call
             self.triggerRun = triggerRun
             self.assistantLimit = assistantLimit
@@ -1584,6 +1617,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.optional(370, self.offer)
             writer.optional(310, self.formerOwner)
+            writer.optional(240, self.chatHolder)
             writer.optional(170, self.assistantLimit)
             writer.optional(110, self.triggerRun)
             writer.optional(105, self.call)
@@ -1631,6 +1665,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.call = try reader.optional(105)
             self.triggerRun = try reader.optional(110)
             self.assistantLimit = try reader.optional(170)
+            self.chatHolder = try reader.optional(240)
             self.formerOwner = try reader.optional(310)
             self.offer = try reader.optional(370)
         }
@@ -1655,6 +1690,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.spam == right.spam else { return false }
             guard left.visitor == right.visitor else { return false }
             guard left.chatWidget.hasSameBytes(as: right.chatWidget) else { return false }
+            guard left.chatHolder == right.chatHolder else { return false }
             guard left.call == right.call else { return false }
             guard left.triggerRun == right.triggerRun else { return false }
             guard left.assistantLimit == right.assistantLimit else { return false }
@@ -1760,6 +1796,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.chatWidget }
         _modify { Box.makeUnique(&box); yield &box.value.chatWidget }
     }
+    /// See `LiveChat.holder`.
+    package var chatHolder: PrincipalID? {
+        get { box.value.chatHolder }
+        _modify { Box.makeUnique(&box); yield &box.value.chatHolder }
+    }
     /// The event of the phone call that creates the case. It becomes an entry of its own.
     package var call: CallReport? {
         get { box.value.call }
@@ -1807,13 +1848,14 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         spam: Spam? = nil,
         visitor: Visitor? = nil,
         chatWidget: String = "",
+        chatHolder: PrincipalID? = nil,
         call: CallReport? = nil,
         triggerRun: TriggerRun? = nil,
         assistantLimit: TimeSpan? = nil,
         formerOwner: AgentFacts? = nil,
         offer: ArticleUse? = nil
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerOwner: formerOwner, offer: offer))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, chatHolder: chatHolder, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerOwner: formerOwner, offer: offer))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

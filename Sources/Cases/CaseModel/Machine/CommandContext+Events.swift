@@ -170,6 +170,10 @@ extension CommandContext {
             return [discard ? .scheduleEnded(isSent: false) : .replyHeld(.cancelled)]
         case .holdReply(let reason):
             return [.replyHeld(reason)]
+        case .signIn(let subject, let name, let address):
+            return signInEvents(as: subject, name: name, address: address)
+        case .endChat:
+            return [.fieldChanged(name: FieldName.chatEnded, from: "", to: "yes")]
         case .followQueue(let team):
             guard team != record.team else { throw .alreadyDone(action: .followQueue) }
             return [.queueChanged(from: record.queue, to: QueueFacts(id: record.queue, team: team))]

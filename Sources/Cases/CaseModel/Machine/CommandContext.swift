@@ -81,6 +81,8 @@ struct CommandContext {
             try ContentCheck.own(update.requesterAddress, of: actor)
         case .addressAndNameOnly:
             try checkVisitorsUpdate()
+        case .sameGuest:
+            try checkSignIn()
         case .contactStays:
             guard case .update(let update) = command.action, actor.role == .aiAgent else { return }
             for (field, value) in [

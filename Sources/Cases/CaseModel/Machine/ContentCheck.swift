@@ -62,6 +62,10 @@ enum ContentCheck {
             try self.queue(queue)
         case .update(let update):
             try self.update(update, of: record)
+        case .signIn(let subject, let fullName, let address):
+            try name(subject, "subject")
+            try size(fullName, FieldName.requesterName, CaseLimits.nameBytesMax)
+            try size(address, FieldName.requesterAddress, CaseLimits.nameBytesMax)
         case .addTag(let tag):
             try name(tag, "tag")
             guard !record.tags.contains(where: { $0.hasSameBytes(as: tag) }) else {

@@ -119,6 +119,8 @@ package struct Transition: Hashable, Sendable {
         case ownDetailsOnly
         /// A visitor who is not signed in may give a name, and once any address for replies.
         case addressAndNameOnly
+        /// The chat is a guest's, and may be that of the person who signs in. See `CaseRecord.maySignIn`.
+        case sameGuest
         /// An AI agent may not change the customer's name, address or phone number, because a
         /// message could trick it into doing so.
         case contactStays

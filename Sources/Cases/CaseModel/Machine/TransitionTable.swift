@@ -181,5 +181,8 @@ extension CaseMachine {
         Row([.parked, .pending], .update, by: .requester, to: .work, guards: [.ownDetailsOnly]),
         Row(beforeClosed, .update, by: .visitor, to: .same, guards: [.addressAndNameOnly]),
         Row([.deleted], .update, by: .visitor, to: .same, guards: [.suspended, .addressAndNameOnly]),
+        Row(beforeClosed + ended, .signIn, by: .visitor, to: .same, guards: [.sameGuest]),
+        Row(beforeClosed + ended, .endChat, by: .visitor, to: .same),
+        Row([.deleted], .endChat, by: .visitor, to: .same, guards: [.suspended]),
     ]
 }

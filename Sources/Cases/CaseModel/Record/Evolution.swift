@@ -415,6 +415,10 @@ extension CaseRecord {
             channelInfo.removeAll { $0.name == Self.answersTo }
             standUnderAddress()
         case FieldName.requesterVerified: isUnverified = false
+        case FieldName.requesterSignedIn:
+            isUnverified = false
+            visitor?.signedAs = value
+        case FieldName.chatEnded: break  // See `applyToChat`.
         case FieldName.requesterPhone: requester.phone = value
         case FieldName.unread: isUnread = false
         case FieldName.priority: priority = Priority(label: value) ?? priority

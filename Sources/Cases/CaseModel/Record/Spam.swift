@@ -89,9 +89,11 @@ extension CommandContext {
         return at < since + CaseLimits.takeBackTime
     }
 
-    /// True if a visitor adds an address to their suspended chat. They won't wait for the review.
+    /// True if a visitor adds an address to their suspended chat, or ends it. They won't wait for the
+    /// review.
     var updatesSuspendedChat: Bool {
-        command.action.name == .update && record.isSuspended && record.isLiveChat
+        let action = command.action.name
+        return (action == .update || action == .endChat) && record.isSuspended && record.isLiveChat
             && actor.isVisitor && actor.onlyCase == record.id
     }
 }

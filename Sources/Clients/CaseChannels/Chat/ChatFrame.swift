@@ -21,7 +21,7 @@ struct ChatFrame: Component {
 
     var html: HTML {
         """
-        <!doctype html><html lang="\(t.code)"><head><meta charset="utf-8">\
+        <!doctype html><html lang="\(t.code)" data-pending="1"><head><meta charset="utf-8">\
         <meta name="viewport" content="width=device-width, initial-scale=1">\
         <meta name="robots" content="noindex"><title>\(t("Chat with us"))</title>\
         \(Self.assets.links)</head>\
@@ -33,6 +33,7 @@ struct ChatFrame: Component {
         let values: KeyValuePairs = [
             "widget": facts.name, "colour": facts.colour, "company": company,
             "replies-now": facts.repliesNow ? "yes" : "",
+            "sends-email": facts.sendsEmail ? "yes" : "",
             "ai-agent": facts.aiAgent ? "yes" : "", "has-articles": facts.hasArticles ? "yes" : "",
             "line-bytes-max": "\(facts.lineBytesMax)", "file-bytes-max": "\(Attachment.bytesMax)",
             "greeting": defaultGreeting,
@@ -44,6 +45,11 @@ struct ChatFrame: Component {
             "no-download": t("The attachment could not be loaded. Please try again."),
             "email-us": t("You can also email us at \("{}")."),
             "bad-address": t("Enter an email address such as name@example.com."),
+            "needs-address": t(
+                "Nobody is here right now. Enter your email address, so that we can reply."
+            ),
+            "signed-out": t("Your sign-in has expired. Reload the page, or chat as a guest."),
+            "ended": t("You have ended the chat."),
             "will-email": t("Replies that you miss here go to \("{}")."),
             "what-is-wrong": t("Sorry about that. What is still wrong?"),
             "thanks": t("Thank you for your rating."),
@@ -79,6 +85,7 @@ struct ChatFrame: Component {
             <header><span class="avatar" aria-hidden="true"></span>\
             <div><h1 translate="no">\(company)</h1>\(program)\(now)<p id="later">\(later)</p>\
             <p id="company" translate="no">\(company)</p></div><p id="number" translate="no"></p>\
+            <button id="end" type="button" aria-controls="ending" aria-expanded="false" hidden>\(t("End chat"))</button>\
             \(button("close", t("Close the chat"), .close, "hidden"))</header>
             """
     }
@@ -93,7 +100,7 @@ struct ChatFrame: Component {
             <div id="typing" class="line theirs" hidden><span class="avatar" aria-hidden="true"></span>\
             <p class="bubble" role="img" aria-label="\(t("Typing…"))"><i></i><i></i><i></i></p></div>\
             <p id="hand-over" class="note" role="status"></p>\
-            \(contact)\(suggestions)\(question)\(rating)</div></main>
+            \(contact)\(suggestions)\(question)\(rating)\(ending)</div></main>
             """
     }
 
@@ -139,6 +146,16 @@ struct ChatFrame: Component {
             <textarea name="text" rows="2" maxlength="1000" \(labelled(t("Anything to add? (optional)")))></textarea>\
             <button class="primary">\(t("Send rating"))</button></form>
             """
+    }
+
+    private var ending: HTML {
+        """
+        <form id="ending" class="card" hidden><h2>\(t("End this chat?"))</h2>\
+        <small>\(t("It will no longer be shown here or on your other devices."))</small>\
+        <small id="last-chance">\(t("We have no email address of yours, so we can't reply afterwards."))</small>\
+        <div class="row"><button class="primary">\(t("End chat"))</button>\
+        <button type="reset">\(t("Keep chatting"))</button></div></form>
+        """
     }
 
     // MARK: The box

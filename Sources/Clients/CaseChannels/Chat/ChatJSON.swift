@@ -94,6 +94,10 @@ struct ChatStateEvent: ChatEvent {
     let caseNumber: String
     let hasEnded: Bool
     let isMerged: Bool
+    /// True if a later case continues this one. Another device may have begun it.
+    let hasFollowUp: Bool
+    /// The number of the last entry that the visitor has seen, on any device.
+    let seenThrough: UInt64
     let hasAddress: Bool
     /// True while the built-in AI agent has the chat.
     let isWithAI: Bool
@@ -106,6 +110,8 @@ struct ChatStateEvent: ChatEvent {
         caseNumber = record.number.description
         hasEnded = record.status == .closed || record.status == .archived
         isMerged = record.isMerged
+        hasFollowUp = record.links.contains { $0.kind == .followedUpBy }
+        seenThrough = record.chat?.seenThrough ?? 0
         hasAddress = record.chat?.hasAddress == true
         isWithAI = !hasEnded && record.owner == PrincipalID.assistant.rawValue
         isStaffed = record.owner.isEmpty ? nil : true
@@ -113,18 +119,21 @@ struct ChatStateEvent: ChatEvent {
     }
 }
 
-/// The response to a line. `token` is set if the line began a case.
+/// The response to a line, or to the question for a person's chat. `token` is set if the line began a
+/// case, or the person has a chat.
 struct ChatReceipt: Encodable {
     let `case`: String
     let version: UInt64
     let token: String?
     /// True if that case waits for review.
     let suspended: Bool
+    /// The site's ID of the user, or empty for a guest.
+    let signedAs: String
 
     init(_ receipt: VisitorReceipt) {
-        (self.case, version) = ("\(receipt.caseID)", receipt.version)
+        (self.case, version) = (receipt.caseIDText, receipt.version)
         token = receipt.token.isEmpty ? nil : receipt.token
-        suspended = receipt.suspended
+        (suspended, signedAs) = (receipt.suspended, receipt.signedAs)
     }
 }
 

@@ -49,7 +49,9 @@ extension ChannelRoutes {
         _ render: @escaping @Sendable (Language, WidgetFacts) -> (HTML, String)
     ) {
         router.get(path) { request, context in
-            let (t, widget) = (language(of: request), try context.parameters.require("widget"))
+            let widget = try context.parameters.require("widget")
+            // The loader passes the language of the site's page on.
+            let t = Language.named(try FormValues(query: request)["lang"]) ?? language(of: request)
             var (page, policy): (HTML, String)
             var status = HTTPResponse.Status.ok
             do throws(CaseClientError) {

@@ -3,7 +3,8 @@ import Hummingbird
 import Translations
 
 /// Tells the frame why a request failed. The status tells it what to do:
-/// - 401: the token has ended; forget the chat. With the field `email`, it continues by email.
+/// - 401: the token has ended; forget the chat. With the field `email`, it continues by email. With
+///   `ended`, nothing of it may stay on the screen.
 /// - 429: keep the line, and send it again after `Retry-After`.
 /// - 503: the outcome is unknown; repeat the request with the same key.
 /// - Any other: the request had no effect; give the text back to the visitor.

@@ -39,11 +39,17 @@ extension ChannelRoutes {
 
     private func addLines(_ router: ChannelRouter) {
         route(router, .post, "identity") { request, path in
-            let facts = try await client.visitors.describe(
-                widget: path.require("widget"),
-                identity: chatForm(request)["identity"]
-            )
-            return try Response(json: ["signedAs": facts.signedAs])
+            let form = try await chatForm(request)
+            let person = ResumeChatRequest.with {
+                ($0.widget, $0.identity) = (path.get("widget") ?? "", form["identity"])
+                ($0.guestCase, $0.key) = (form["case"], form["key"])
+            }
+            let receipt = try await client.visitors.resume(person, options: .forVisitor())
+            return try Response(json: ChatReceipt(receipt))
+        }
+        post(router, "end") { visitor, _ in
+            _ = try await client.visitors.end(options: visitor.options())
+            return [String: String]()
         }
         route(router, .post, "begin") { request, path in
             let form = try await chatForm(request)

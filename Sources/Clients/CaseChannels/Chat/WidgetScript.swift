@@ -10,9 +10,10 @@ struct WidgetScript {
     private struct Given: Encodable {
         /// The colours by `key`.
         let colours: [String: String]
-        let label: String
-        let unread: String
-        let unavailable: String
+        /// The button's label, its label with unread lines, and the notice of a failure, by language.
+        let texts: [String: [String]]
+        /// The browser's language, for a page whose own has no catalogue.
+        let language: String
     }
 
     /// The loader without comments and indentation, because every page of the site loads it.
@@ -27,12 +28,20 @@ struct WidgetScript {
         let given = Given(
             colours: Dictionary(buttons.map { (Self.key($0.name), $0.colour) }) { first, _ in first
             },
-            label: t("Chat with us"),
-            unread: t("Chat with us. Unread messages: \("{}")"),
-            unavailable: t("The chat is not available right now. Please try again later.")
+            texts: Dictionary(Language.all.map(Self.texts)) { first, _ in first },
+            language: t.code.lowercased()
         )
         // The function keeps the loader's names out of the site's scripts.
         return "(given => {\n\(Self.loader)\n})(\(String(buffer: try given.json())));\n"
+    }
+
+    private static func texts(_ t: Language) -> (String, [String]) {
+        let texts: [String] = [
+            t("Chat with us"),
+            t("Chat with us. Unread messages: \("{}")"),
+            t("The chat is not available right now. Please try again later."),
+        ]
+        return (t.code.lowercased(), texts)
     }
 
     /// A hash of a widget's name, which is shorter and gives no list of names to spammers.

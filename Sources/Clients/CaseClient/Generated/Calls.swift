@@ -1605,7 +1605,7 @@ extension CaseClient {
     /// The calls of the service `Visitors`.
     public var visitors: Visitors { Visitors(client: self) }
 
-    /// Begins and continues a visitor's conversation. Only `Send` needs a token.
+    /// Begins and continues a visitor's conversation. Only `Send` and `End` need a token.
     ///
     /// A call above a limit is refused with `visitor-limit`. The error's field names the setting
     /// (`visitor-cases`, `widget-cases`, `suspended-cases` or `visitor-lines`), and `retry_after_ms`
@@ -1663,6 +1663,32 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> VisitorReceipt {
             try await client.command(VisitorsMethods.send, .with { $0.text = text; $0.files = files }, options)
+        }
+
+        /// Returns access to the chat that goes on for a person: a signed-in customer's latest that is not
+        /// closed, or a guest's by its key. With both a JWT and a guest's key, the guest's chat becomes
+        /// that customer's, if it has their address, or has none and a message from the last hour. The
+        /// receipt has no token if there is no such chat. It is safe to repeat.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func resume(
+            _ request: ResumeChatRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> VisitorReceipt {
+            try await client.write(VisitorsMethods.resume, request, options)
+        }
+
+        /// Ends the chat of the call's token on all devices, with the cases that it follows up and their
+        /// follow-ups. The case keeps its status, and later replies leave by email. It is safe to repeat.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func end(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> EndChatResponse {
+            try await client.write(VisitorsMethods.end, .init(), options)
         }
     }
 }

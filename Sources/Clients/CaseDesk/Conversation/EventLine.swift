@@ -158,6 +158,8 @@ struct EventLine {
         // The changes of name and address that come with a new customer have their own lines.
         case "requester": return nil
         case "requester.verified": return t.markup("The customer verified \(new)")
+        case "requester.signed-in": return t.markup("The visitor signed in on your site as \(new)")
+        case "chat.ended": return t.markup("The visitor ended the chat")
         case "unread": return t.markup("Marked as read by \(actor)")
         case "title": return t.markup("Subject changed to “\(new)” by \(actor)")
         case "priority":

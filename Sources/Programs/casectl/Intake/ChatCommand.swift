@@ -7,7 +7,7 @@ struct ChatCommand: AsyncParsableCommand {
         commandName: "chat",
         abstract: "Chat as a site's visitor, to try a widget.",
         discussion: """
-            "begin" needs no token, and gives you the visitor's. The limits for visitors apply.
+            "begin" and "resume" need no token, and give you the visitor's. The limits for visitors apply.
 
             EXAMPLES
               casectl chat begin shop "My parcel is late" --name Ann --to ann.token
@@ -15,8 +15,13 @@ struct ChatCommand: AsyncParsableCommand {
               casectl chat show --token-file ann.token
               casectl chat read delivery-times
               casectl chat helped --token-file ann.token
+              casectl chat resume shop --identity JWT --to ann.token
+              casectl chat end --token-file ann.token
             """,
-        subcommands: [Begin.self, Send.self, Show.self, Read.self, Helped.self, Person.self]
+        subcommands: [
+            Begin.self, Resume.self, Send.self, Show.self, Read.self, Helped.self, Person.self,
+            End.self,
+        ]
     )
 
     struct Begin: SessionCommand, TextCommand {
@@ -63,12 +68,57 @@ struct ChatCommand: AsyncParsableCommand {
             let files = try attached.paths.map {
                 (name: $0, content: try Files.read($0, bytesMax: Attachment.bytesMax))
             }
-            var receipt = try await session.client.visitors.begin(request, attaching: files)
-            if let to {
-                try Files.create(to, with: receipt.token + "\n")
-                receipt.token = ""
+            let receipt = try await session.client.visitors.begin(request, attaching: files)
+            try session.show(receipt, savingTokenTo: to)
+        }
+    }
+
+    struct Resume: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "resume",
+            abstract: "Find a signed-in customer's chat, as another device does.",
+            discussion: "With --guest-case and --key, a guest's chat becomes that customer's."
+        )
+
+        @Argument(help: "The widget's name.") var widget: String
+        @Option(help: "A JWT that the site has signed for its user.") var identity = ""
+        @Option(help: "The ID of a case that began as a guest's chat.") var guestCase = ""
+        @Option(help: "The secret with which that chat began.") var key = ""
+
+        @Option(
+            help: "Write the token to a new file that only you can read, instead of showing it."
+        )
+        var to: String?
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            try Files.requireNew(to)
+            let request = ResumeChatRequest.with {
+                ($0.widget, $0.identity) = (widget, identity)
+                ($0.guestCase, $0.key) = (guestCase, key)
             }
-            try session.show(receipt)
+            let receipt = try await session.client.visitors.resume(request)
+            guard !receipt.token.isEmpty else {
+                throw Failure(.notFound, "no chat goes on for this person")
+            }
+            try session.show(receipt, savingTokenTo: to)
+        }
+    }
+
+    struct End: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "end",
+            abstract: "Press \"End chat\". The case stays, and later replies leave by email."
+        )
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let id = try await session.visitorsCase()
+            _ = try await session.client.visitors.end()
+            let receipt = VisitorReceipt.with { $0.caseIDText = id }
+            try session.show(receipt.json, "The chat has ended.\n")
         }
     }
 
@@ -191,7 +241,12 @@ extension Session {
         return me.onlyCase
     }
 
-    fileprivate func show(_ receipt: VisitorReceipt) throws {
+    fileprivate func show(_ given: VisitorReceipt, savingTokenTo file: String? = nil) throws {
+        var receipt = given
+        if let file {
+            try Files.create(file, with: receipt.token + "\n")
+            receipt.token = ""
+        }
         let token = receipt.token.isEmpty ? "" : "token  \(receipt.token)\n"
         let state = receipt.suspended ? " (suspended: it waits in the Trash for review)" : ""
         let number = receipt.number == .zero ? "" : "  \(receipt.number)"

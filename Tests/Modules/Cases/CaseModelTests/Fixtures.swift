@@ -206,6 +206,8 @@ enum Fixture {
         case .cancelScheduledReply: return .cancelScheduledReply(entry: 0, discard: true)
         case .holdReply: return .holdReply(.refused)
         case .markRead: return .markRead
+        case .signIn: return .signIn(subject: "17", name: "Ann Lind", address: "ann@example.com")
+        case .endChat: return .endChat
         case .update: return .update(FieldUpdate(title: "Broken lamp, hall"))
         case .addTag: return .addTag("hall")
         case .removeTag: return .removeTag("lamp")

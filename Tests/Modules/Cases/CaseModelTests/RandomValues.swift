@@ -331,6 +331,7 @@ struct RandomValues {
         case .scheduleReply: .scheduleReply(text: text(), sendAt: time(), resolves: flag())
         case .cancelScheduledReply: .cancelScheduledReply(entry: number(), discard: flag())
         case .holdReply: .holdReply(pick(HoldReason.allCases))
+        case .signIn: .signIn(subject: text(), name: text(), address: text())
         case .assign: .assign(agentFacts())
         case .decline: .decline(reason: text())
         case .escalate: .escalate(reason: text(), target: target(), summary: text())

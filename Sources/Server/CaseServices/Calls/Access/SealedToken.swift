@@ -16,7 +16,7 @@ extension SealedToken {
         VisitorsMethods.send.path, DirectoryMethods.me.path, CasesMethods.get.path,
         CasesMethods.history.path, CasesMethods.watch.path, CasesMethods.execute.path,
         CasesMethods.upload.path, CasesMethods.getFile.path, CasesMethods.markSeen.path,
-        CasesMethods.typing.path,
+        CasesMethods.typing.path, VisitorsMethods.end.path,
     ]
 
     // MARK: Making tokens

@@ -82,7 +82,7 @@ extension GetCase: CaseRead {
     private func answer(about record: CaseRecord) -> Case {
         var answer = Case(record, forStaff: caller.role != .requester)
         answer.actions = CaseMachine.actions(openTo: caller, on: record)
-            .filter { $0 != .receiveMerge && $0 != .unlinkMerge }.map(\.label)
+            .filter { !Self.otherCalls.contains($0) }.map(\.label)
         answer.chat?.hasAddress = record.mailAddress != nil
         guard caller.role != .requester else { return answer }
         answer.answersTo = record.mailAddress ?? ""
@@ -121,6 +121,11 @@ extension GetCase: CaseRead {
 }
 
 extension GetCase {
+    /// The actions that `Execute` does not take, because they are steps of other calls.
+    fileprivate static let otherCalls: Set<ActionName> = [
+        .receiveMerge, .unlinkMerge, .signIn, .endChat,
+    ]
+
     static func otherCases(in answer: Case) -> [CaseID] { answer.links.map(\.caseID) }
 
     static func add(numbers: [CaseID: CaseNumber], to answer: inout Case) {

@@ -30,12 +30,10 @@ struct FirstMessage {
         // A form's key is no secret. It must not begin or find a chat, and another message with
         // that key must not take this one's place.
         let said = [request.name, request.address, request.subject, text].joined(separator: "\0")
-        let name =
+        visitor =
             request.form
-            ? "form \(widget.name) \(request.key) \(said)"
-            : "chat \(widget.name) \(widget.generation) \(request.key)"
-        let digest = SHA256Digest(hashing: Array(name.utf8))
-        visitor = PrincipalID("visitor:" + Hex.encode(digest.bytes.prefix(16)))
+            ? PrincipalID.visitor(named: "form \(widget.name) \(request.key) \(said)")
+            : widget.holder(ofKey: request.key)
         (self.request, self.state) = (request, state)
     }
 
@@ -58,20 +56,12 @@ struct FirstMessage {
     func newCase(signed identity: SignedIdentity?) throws(WireError) -> NewCase {
         var requester = Requester(
             principal: visitor,
-            name: TextHygiene.line(
-                identity.map { state.masked(text: $0.name) } ?? request.name,
-                bytesMax: CaseLimits.nameBytesMax
-            ),
+            name: identity?.shownName(state)
+                ?? TextHygiene.line(request.name, bytesMax: CaseLimits.nameBytesMax),
             address: identity?.email ?? request.address
         )
         if let identity {
-            try state.checkReplyAddress(identity.email, "identity")
-            guard identity.subject.utf8.count <= CaseLimits.nameBytesMax else {
-                throw .invalid(
-                    "identity",
-                    "has a sub of more than \(CaseLimits.nameBytesMax) bytes"
-                )
-            }
+            try identity.check(state)
             requester.principal = state.requester(forAddress: identity.email) ?? visitor
         }
         let subject = TextHygiene.line(request.subject, bytesMax: CaseLimits.titleBytesMax)
@@ -80,6 +70,7 @@ struct FirstMessage {
             saying: text,
             titled: subject.isEmpty ? nil : subject,
             of: requester,
+            holder: visitor,
             signedAs: identity?.subject ?? "",
             language: language,
             page: TextHygiene.line(request.page, bytesMax: CaseLimits.nameBytesMax),
@@ -89,12 +80,39 @@ struct FirstMessage {
     }
 }
 
+extension PrincipalID {
+    fileprivate static func visitor(named name: String) -> PrincipalID {
+        let digest = SHA256Digest(hashing: Array(name.utf8))
+        return PrincipalID("visitor:" + Hex.encode(digest.bytes.prefix(16)))
+    }
+}
+
+extension SignedIdentity {
+    /// Refuses claims that no case can hold.
+    func check(_ state: SystemState) throws(WireError) {
+        try state.checkReplyAddress(email, "identity")
+        guard subject.utf8.count <= CaseLimits.nameBytesMax else {
+            throw .invalid("identity", "has a sub of more than \(CaseLimits.nameBytesMax) bytes")
+        }
+    }
+
+    func shownName(_ state: SystemState) -> String {
+        TextHygiene.line(state.masked(text: name), bytesMax: CaseLimits.nameBytesMax)
+    }
+}
+
 extension WidgetRecord {
+    /// The ID of the visitor who begins a chat with this key.
+    func holder(ofKey key: String) -> PrincipalID {
+        .visitor(named: "chat \(name) \(generation) \(key)")
+    }
+
     /// Returns a case that begins in this widget. Without `subject`, the title comes from the text.
     func newCase(
         saying text: String,
         titled subject: String? = nil,
         of requester: Requester,
+        holder: PrincipalID,
         signedAs: String,
         language: String? = nil,
         page: String = "",
@@ -115,7 +133,7 @@ extension WidgetRecord {
             info: language.map { [NamedValue("language", $0)] } ?? []
         )
         let hasDetails = language != nil || text.isEmpty
-        return NewCase(
+        var new = NewCase(
             title: title ?? usual,
             requester: requester,
             channel: isForm ? .api : .chat,
@@ -130,6 +148,8 @@ extension WidgetRecord {
             ),
             chatWidget: isForm ? "" : name
         )
+        if !isForm { new.chatHolder = holder }
+        return new
     }
 }
 

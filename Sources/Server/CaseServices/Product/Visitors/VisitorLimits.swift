@@ -219,7 +219,13 @@ extension WireError {
     /// The error for a caller who may not see the case. Only the case's own visitor learns why.
     init(hiding record: CaseRecord, _ caller: Actor) {
         let isVisitor = caller.isVisitor && caller.onlyCase == record.id
-        if isVisitor, record.isSuspended {
+        if isVisitor, record.chat?.isEndedByVisitor == true {
+            let message = "the visitor has ended this chat"
+            self.init(code: Code.notFound, kind: .notFound, field: "ended", message: message)
+        } else if isVisitor, record.chat?.wasGuests == true, caller.aliases.isEmpty {
+            let message = "this chat belongs to a signed-in customer now"
+            self.init(code: Code.notFound, kind: .notFound, field: "ended", message: message)
+        } else if isVisitor, record.isSuspended {
             // A visitor forgets a chat that is not found, but this one may yet be restored.
             self = .chatIsSuspended
         } else if isVisitor, record.status != .deleted, record.mailAddress != nil {

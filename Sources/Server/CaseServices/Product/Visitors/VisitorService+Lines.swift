@@ -13,7 +13,7 @@ import ShardRuntime
 // were uploaded for one serve for the other.
 extension VisitorService {
     /// The longest chain of follow-ups that a line passes along.
-    private static let followUpsMax = 32
+    static let followUpsMax = 32
 
     @Sendable
     func send(_ request: SendLineRequest, _ call: RPCContext) async throws -> VisitorReceipt {
@@ -51,7 +51,7 @@ extension VisitorService {
                 // follow-up can show them their line and its answer.
                 _ = try await context.passOn(command, scope)
                 id = next.id
-                access = try await self.access(to: id, for: access.holder, in: access.widget)
+                access = try await self.access(to: record(id), after: access)
                 (command.actor, command.target) = (
                     access.actor(in: context.system.machine.state), id
                 )
@@ -141,6 +141,7 @@ extension VisitorService {
                 saying: message.text,
                 // The title must not tell a stranger the name that staff have filled in.
                 of: old.isUnverified ? Requester(principal: access.holder) : old.requester,
+                holder: access.holder,
                 signedAs: old.visitor?.signedAs ?? "",
                 state
             )

@@ -30,10 +30,13 @@ struct VisitorService: Sendable {
         defer { (router.gate, router.messageBytesMax) = (gate, bytesMax) }
         router.messageBytesMax = Self.requestBytesMax
         context.serveAnybody(&router, VisitorsMethods.send, send)
+        context.serveAnybody(&router, VisitorsMethods.end, end)
         router.gate = { admit($0) }
         context.serveAnybody(&router, VisitorsMethods.begin, begin)
         context.serveAnybody(&router, VisitorsMethods.prepareUploads, prepareUploads)
-        (router.gate, router.messageBytesMax) = (nil, Self.factsBytesMax)
+        router.messageBytesMax = Self.factsBytesMax
+        context.serveAnybody(&router, VisitorsMethods.resume, resume)
+        router.gate = nil
         context.serveAnybody(&router, VisitorsMethods.describe, describe)
         context.serveAnybody(&router, VisitorsMethods.buttons, buttons)
     }
@@ -118,8 +121,11 @@ struct VisitorService: Sendable {
         receipt.number = created.number
         if created.status == .deleted { receipt.suspended = try await record(id).isSuspended }
         if !request.form {
-            receipt.token = try await access(to: id, for: first.visitor, in: first.widget.name)
+            let chat = try await record(id)
+            guard chat.chat?.wasGuests != true else { throw WireError.notFound }
+            receipt.token = try access(to: chat, for: first.visitor, in: first.widget.name)
                 .text(context.tokenSeal)
+            receipt.signedAs = chat.visitor?.signedAs ?? ""
         }
         return receipt
     }
@@ -180,7 +186,7 @@ struct VisitorService: Sendable {
         return (new, spam)
     }
 
-    private func verify(
+    func verify(
         _ jwt: String,
         _ widget: String,
         _ state: SystemState
@@ -210,18 +216,26 @@ struct VisitorService: Sendable {
 
     /// Returns access to a chat that `visitor` began. Throws `notFound` once that has ended.
     func access(
-        to id: CaseID,
+        to record: CaseRecord,
         for visitor: PrincipalID,
         in widget: String
-    ) async throws -> SealedToken {
-        let record = try await record(id)
+    ) throws -> SealedToken {
         let state = context.system.machine.state
         let access = SealedToken.chat(record, of: visitor, in: try state.requiredWidget(widget))
         let isOpen = record.isSuspended || CaseMachine.maySee(access.actor(in: state), record)
-        guard isOpen, access.expiresAt > context.clock.now() else {
+        guard isOpen, record.isLiveChat, access.expiresAt > context.clock.now() else {
             throw WireError.notFound
         }
         return access
+    }
+
+    /// Returns access to another case of the chat that `token` opens. A guest's token leads to no
+    /// case that has become a signed-in customer's.
+    func access(to record: CaseRecord, after token: SealedToken) throws -> SealedToken {
+        guard record.isUnverified || token.requester == record.requester.principal else {
+            throw WireError.notFound
+        }
+        return try access(to: record, for: token.holder, in: token.widget)
     }
 
     func record(_ id: CaseID) async throws -> CaseRecord {
@@ -233,7 +247,7 @@ struct VisitorService: Sendable {
 
     /// Runs `body` with this node's directory. If that lags and may be why `body` fails, catches
     /// up and runs it once more.
-    private func withDirectory<Value>(
+    func withDirectory<Value>(
         _ body: (SystemState) async throws -> Value
     ) async throws -> Value {
         guard context.isDirectoryCurrent else { throw WireError.directoryTooOld }

@@ -210,6 +210,25 @@ import Testing
         #expect(!record.isLiveChat && emailAt == nil)
     }
 
+    @Test mutating func signingInVerifiesTheChatOnceAndOnlyUnderItsAddress() throws {
+        func signIn(_ address: String) -> CaseAction {
+            .signIn(subject: "17", name: "Ann Lind", address: address)
+        }
+        try begin()
+        try reply()
+        let guest = visitor
+        #expect(result(signIn("ben@example.com"), by: guest).value == nil)
+        #expect(result(signIn("ann@example.com"), by: Fixture.Who.owner.actor).value == nil)
+        try act(signIn("ann@example.com"), by: guest)
+        #expect(record.isLiveChat && !record.isUnverified && record.publicAfter == 0)
+        #expect(!CaseMachine.maySee(guest, record) && emailAt != nil)
+        var ann = guest
+        ann.aliases = [record.requester.principal]
+        #expect(result(signIn("ann@example.com"), by: ann).value == nil)
+        try act(.endChat, by: ann)
+        #expect(!CaseMachine.maySee(ann, record) && record.status == .open && emailAt != nil)
+    }
+
     @Test mutating func replyWithCcIsAnEmailAtOnce() throws {
         try begin()
         try reply { $0.copies = CopyChoice(added: ["ben@example.com"]) }

@@ -20,6 +20,7 @@ import Testing
             actions.formUnion(life.actions)
             statuses.formUnion(life.statuses)
         }
+        actions.formUnion(Life.ofVisitors)
         #expect(
             actions == Set(ActionName.allCases),
             "\(Set(ActionName.allCases).subtracting(actions))"
@@ -60,6 +61,9 @@ private struct Life {
     var ownerGone = false
     /// Whether the case's next owner has been removed from the directory.
     var candidateGone = false
+
+    /// The actions that need a guest's chat, which no life here has. `LiveChatTests` has them.
+    static let ofVisitors: Set<ActionName> = [.signIn, .endChat]
 
     var faults: [String] = []
     var accepted = 0
@@ -413,7 +417,9 @@ private struct Life {
     /// Returns a random action. Most come from `Fixture`, but staff-only texts contain `secret`.
     private mutating func randomAction(by who: Fixture.Who) -> CaseAction {
         let secret = Self.secret
-        let names = ActionName.allCases.filter { $0 != .create && $0 != .createAsOwner }
+        let names = ActionName.allCases.filter {
+            $0 != .create && $0 != .createAsOwner && !Self.ofVisitors.contains($0)
+        }
         // Choose actions that end a case less often, so that cases get long histories.
         let timers: [ActionName] =
             record?.status == .resolved ? [.closeByTimer] : [.resume, .archive, .serviceLevel]

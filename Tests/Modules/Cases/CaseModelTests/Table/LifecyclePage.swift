@@ -129,6 +129,7 @@ enum LifecyclePage {
         case .reportCall: "Event of a phone call"
         case .noAnswer: "No reply came"
         case .emailReplies: "Email unseen chat replies"
+        case .signIn: "A chat's guest signs in"
         case .scheduleReply: "Send later"
         case .holdReply: "A scheduled reply can't be sent"
         case .callForHelp: "Alert supervisors"
@@ -195,6 +196,8 @@ enum LifecyclePage {
             "After \(CaseLimits.trashTime.milliseconds / 86_400_000) days, unless it is suspended."
         case .ownDetailsOnly: "Only the title and their contact details."
         case .addressAndNameOnly: "Only their name and a first address, unless signed in."
+        case .sameGuest:
+            "If the chat has their address, or none and a message from the last hour. It is then verified."
         case .contactStays: "An AI agent can't change contact details."
         case .linkFromFollowUp: "Only to a later case."
         case .targetIsLinked: "The other case must not be closed."

@@ -34,8 +34,8 @@ import Testing
         ]
         // Check that every action was run, except those added here. `SplitTests` covers `split`,
         // which does not fit this test because its receipt names a new case. A scheduled reply is
-        // audited as a comment: see `ScheduledReplyTests`.
-        let others: Set<ActionName> = [.split, .forward, .sendScheduledReply]
+        // audited as a comment: see `ScheduledReplyTests`. `ChatIdentityTests` has a visitor's actions.
+        let others: Set<ActionName> = [.split, .forward, .sendScheduledReply, .signIn, .endChat]
         #expect(seen.union(byCoordinator).union(others) == Set(ActionName.allCases))
         for id in ids {
             #expect(try fixture.verifiedVersions(of: id) != nil, "\(id)")
