@@ -62,6 +62,8 @@ KEYS = {
     "BoardLine": "queue team? count=waiting oldest_at obstacle=@obstacleText?",
 
     "Customer": "id version name? company? language? identities addresses phones notes merges history crm_link?",
+    "ListedCustomer": """id=customer.id name=customer.name? company=customer.company? addresses=customer.addresses phones=customer.phones
+        case_count last_contact_at is_unverified""",
     "CustomerEvent": "field from? to? by at",
     "CustomerNote": "number text by at",
     "CustomerMerge": "number name? identities by at",
@@ -77,7 +79,7 @@ KEYS = {
     "InboxCounts": "all unread today",
     "TestStep": "step=name milliseconds",
 
-    "Principal": "name role presence? takes_cases display_name? teams queues addresses phones maximum? skills admin email? email_notifications? language?",
+    "Principal": "name role presence? takes_cases display_name? teams queues addresses phones maximum? skills admin email? email_notifications? language? signature?",
     "InviteResponse": "emailed obstacle? secret? link? expires_at",
     "Team": "name display_name?",
     "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills chats_only offer_time ai_agent ai_first ai_sends_unseen

@@ -31,6 +31,7 @@ extension SetSettingsRequest: KeyedRequest {}
 extension UpgradeRequest: KeyedRequest {}
 extension SetPresenceRequest: KeyedRequest {}
 extension SetEmailNotificationsRequest: KeyedRequest {}
+extension SetPreferencesRequest: KeyedRequest {}
 extension IssueTokenRequest: KeyedRequest {}
 extension SetUpRequest: KeyedRequest {}
 extension OpenLinkRequest: KeyedRequest {}

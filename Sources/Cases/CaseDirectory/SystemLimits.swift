@@ -90,7 +90,7 @@ package enum SystemLimits {
     /// The number of an article's earlier versions that are kept, and of its earlier texts. They
     /// are only on disk.
     package static let articleVersionsKept: UInt64 = 20
-    /// The maximum size of a queue's signature in bytes.
+    /// The maximum size of a signature in bytes.
     package static let signatureBytesMax = RequestLimits.valueBytesMax
     /// The default time for which a case stays assigned to an absent agent while the customer waits
     /// for a reply.

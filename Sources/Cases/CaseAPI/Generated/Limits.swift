@@ -435,6 +435,13 @@ extension ListArticlesRequest {
     }
 }
 
+extension ListCustomersRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
 extension ListDirectoryRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.after.utf8.count, "after", max: 320)
@@ -597,6 +604,7 @@ extension Principal {
         try LimitCheck.size(self.email.utf8.count, "email", max: 320)
         try LimitCheck.time(self.sessionRenewedUntilMs, "session_renewed_until")
         try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+        try LimitCheck.size(self.signature.utf8.count, "signature", max: 4096)
     }
 }
 
@@ -906,6 +914,15 @@ extension SetEmailNotificationsRequest {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.size(self.name.utf8.count, "name", max: 320)
         try LimitCheck.size(self.language.utf8.count, "language", max: 35)
+    }
+}
+
+extension SetPreferencesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.displayName?.utf8.count ?? 0, "display_name", max: 256)
+        try LimitCheck.size(self.signature?.utf8.count ?? 0, "signature", max: 4096)
+        try LimitCheck.size(self.language?.utf8.count ?? 0, "language", max: 35)
     }
 }
 

@@ -1488,7 +1488,7 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
     /// email was sent because none is set up.
     public var number: UInt64 = 0
     /// Values for the settings `centre-name`, `sender-name`, `signature`, `language` and
-    /// `satisfaction-question`. A signature given here also replaces a queue's own.
+    /// `satisfaction-question`. A signature given here also replaces a person's or a queue's own.
     public var settings: [NamedValue] = []
     /// The queue of the sample reply. Empty selects the default queue.
     public var queue: String = ""

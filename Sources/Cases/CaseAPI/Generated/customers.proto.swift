@@ -327,6 +327,118 @@ public struct FindCustomersResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customers"] }
 }
 
+/// Selects a page of customers.
+public struct ListCustomersRequest: Hashable, Sendable, CallMessage {
+    /// If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
+    /// page.
+    public var words: String = ""
+    /// The number of customers, from 1 to 50. 0 selects the default of 50.
+    public var pageSize: UInt32 = 0
+    /// The token from the previous page.
+    public var pageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.pageToken)
+        writer.plain(2, self.pageSize)
+        writer.plain(1, self.words)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.words = try reader.plain(1)
+        self.pageSize = try reader.plain(2)
+        self.pageToken = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "page_size", 3: "page_token"] }
+}
+
+/// A page of customers. Nobody is listed twice, but a customer whose new case arrives between two
+/// calls moves to the first page.
+public struct ListCustomersResponse: Hashable, Sendable, CallMessage {
+    /// The customers. A page before the last may have fewer than were asked for.
+    public var customers: [ListedCustomer] = []
+    /// The token for the next page. Empty at the end of the list.
+    public var nextPageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
+        writer.repeated(1, self.customers)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.customers = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customers", 2: "next_page_token"] }
+}
+
+/// A customer in a list.
+public struct ListedCustomer: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var customer: Customer = .init()
+        internal var caseCount: UInt64 = 0
+        internal var lastContactAtMs: Int64 = 0
+        internal var isUnverified: Bool = false
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(4, self.isUnverified)
+            writer.plain(3, self.lastContactAtMs)
+            writer.plain(2, self.caseCount)
+            writer.unlessEmpty(1, self.customer)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            if let value: Customer = try reader.optional(1) { self.customer = value }
+            self.caseCount = try reader.plain(2)
+            self.lastContactAtMs = try reader.plain(3)
+            self.isUnverified = try reader.plain(4)
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// The customer, without notes, merges and history.
+    public var customer: Customer {
+        get { box.value.customer }
+        _modify { Box.makeUnique(&box); yield &box.value.customer }
+    }
+    /// The number of their cases that the caller may see, apart from deleted ones.
+    public var caseCount: UInt64 {
+        get { box.value.caseCount }
+        _modify { Box.makeUnique(&box); yield &box.value.caseCount }
+    }
+    /// The time of the last message or new case among their newest cases. 0 if they have none.
+    package var lastContactAtMs: Int64 {
+        get { box.value.lastContactAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.lastContactAtMs }
+    }
+    /// True if there is no profile, and the address was only typed in each of their newest cases.
+    public var isUnverified: Bool {
+        get { box.value.isUnverified }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
+    }
+
+    public init(
+    ) {
+        box = Box(Fields())
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "case_count", 3: "last_contact_at", 4: "is_unverified"] }
+}
+
 /// Changes to a profile. They take effect together or not at all. Absent fields stay unchanged.
 public struct ChangeCustomerRequest: Hashable, Sendable, CallMessage {
     /// The idempotency key, as in `ExecuteRequest`.
@@ -530,6 +642,7 @@ public struct CustomerErasure: Hashable, Sendable, CallMessage {
 package enum CustomersMethods {
     package static let get = ProtocolMethod<GetCustomerRequest, CustomerResponse>(path: "/casecluster.v1.Customers/Get")
     package static let find = ProtocolMethod<FindCustomersRequest, FindCustomersResponse>(path: "/casecluster.v1.Customers/Find")
+    package static let list = ProtocolMethod<ListCustomersRequest, ListCustomersResponse>(path: "/casecluster.v1.Customers/List")
     package static let change = ProtocolMethod<ChangeCustomerRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Change")
     package static let merge = ProtocolMethod<MergeCustomersRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Merge")
     package static let undoMerge = ProtocolMethod<UndoCustomerMergeRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/UndoMerge")

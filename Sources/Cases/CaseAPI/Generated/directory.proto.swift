@@ -160,12 +160,14 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var setup: SetupProgress?
         internal var emailNotifications: Bool = false
         internal var language: String = ""
+        internal var signature: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(241, self.language)
             writer.plain(240, self.emailNotifications)
+            writer.plain(226, self.signature)
             writer.optional(80, self.setup)
             writer.plain(52, self.sessionRenewedUntilMs)
             writer.plain(51, self.email)
@@ -213,6 +215,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             self.email = try reader.plain(51)
             self.sessionRenewedUntilMs = try reader.plain(52)
             self.setup = try reader.optional(80)
+            self.signature = try reader.plain(226)
             self.emailNotifications = try reader.plain(240)
             self.language = try reader.plain(241)
         }
@@ -348,10 +351,17 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.emailNotifications }
         _modify { Box.makeUnique(&box); yield &box.value.emailNotifications }
     }
-    /// The language of those emails, such as "sv". Empty selects the setting `language`.
+    /// The language of the person's desk and of the emails that they get, such as "sv". If it is empty,
+    /// the desk follows the browser, and emails the setting `language`.
     public var language: String {
         get { box.value.language }
         _modify { Box.makeUnique(&box); yield &box.value.language }
+    }
+    /// The signature of the emails that the person writes, in place of the queue's and the company's. It
+    /// is Markdown of at most 4,096 bytes, and may hold {agent}, {company} and {queue}.
+    public var signature: String {
+        get { box.value.signature }
+        _modify { Box.makeUnique(&box); yield &box.value.signature }
     }
 
     public init(
@@ -365,7 +375,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language", 226: "signature"] }
 }
 
 /// No options yet.
@@ -2040,10 +2050,19 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
     public var teammates: Bool = false
     /// A backup has been started.
     public var backup: Bool = false
+    /// A widget lists a site on which its chat may be shown.
+    public var chat: Bool = false
+    /// There is a widget, whose web form has a page of its own.
+    public var form: Bool = false
+    /// An article is public, and is no sample.
+    public var articles: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(10, self.articles)
+        writer.plain(9, self.form)
+        writer.plain(8, self.chat)
         writer.plain(7, self.backup)
         writer.plain(6, self.teammates)
         writer.plain(5, self.sla)
@@ -2061,9 +2080,12 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
         self.sla = try reader.plain(5)
         self.teammates = try reader.plain(6)
         self.backup = try reader.plain(7)
+        self.chat = try reader.plain(8)
+        self.form = try reader.plain(9)
+        self.articles = try reader.plain(10)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "signature", 3: "public_address", 4: "hours", 5: "sla", 6: "teammates", 7: "backup"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "signature", 3: "public_address", 4: "hours", 5: "sla", 6: "teammates", 7: "backup", 8: "chat", 9: "form", 10: "articles"] }
 }
 
 /// A change of `Principal.email_notifications`.
@@ -2074,7 +2096,7 @@ public struct SetEmailNotificationsRequest: Hashable, Sendable, CallMessage {
     public var name: String = ""
     /// True to get the emails. That needs `Principal.email`.
     public var enabled: Bool = false
-    /// The language of the emails, such as "sv". Empty keeps the present one.
+    /// A new `Principal.language`, such as "sv". Empty keeps the present one.
     public var language: String = ""
 
     public init() {}
@@ -2096,6 +2118,37 @@ public struct SetEmailNotificationsRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "enabled", 4: "language"] }
 }
 
+/// A change of the caller's own details. Absent fields stay unchanged.
+public struct SetPreferencesRequest: Hashable, Sendable, CallMessage {
+    /// Makes retries safe. See CreateRequest.idempotency_key.
+    public var idempotencyKey: String = ""
+    /// The name that colleagues and customers see. An empty one is refused, and so is one with markup, an
+    /// address or invisible characters. A colleague's name is refused with `exists`.
+    public var displayName: String?
+    /// See `Principal.signature`. Empty selects the queue's or the company's.
+    public var signature: String?
+    /// See `Principal.language`.
+    public var language: String?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.language)
+        writer.optional(3, self.signature)
+        writer.optional(2, self.displayName)
+        writer.plain(1, self.idempotencyKey)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.idempotencyKey = try reader.plain(1)
+        self.displayName = try reader.optional(2)
+        self.signature = try reader.optional(3)
+        self.language = try reader.optional(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "display_name", 3: "signature", 4: "language"] }
+}
+
 /// The methods of `casecluster.v1.Directory`.
 package enum DirectoryMethods {
     package static let putPrincipal = ProtocolMethod<PutPrincipalRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutPrincipal")
@@ -2103,6 +2156,7 @@ package enum DirectoryMethods {
     package static let listPrincipals = ProtocolMethod<ListDirectoryRequest, ListPrincipalsResponse>(path: "/casecluster.v1.Directory/ListPrincipals")
     package static let setPresence = ProtocolMethod<SetPresenceRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetPresence")
     package static let setEmailNotifications = ProtocolMethod<SetEmailNotificationsRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetEmailNotifications")
+    package static let setPreferences = ProtocolMethod<SetPreferencesRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetPreferences")
     package static let here = ProtocolMethod<HereRequest, HereResponse>(path: "/casecluster.v1.Directory/Here")
     package static let me = ProtocolMethod<MeRequest, Principal>(path: "/casecluster.v1.Directory/Me")
     package static let putTeam = ProtocolMethod<PutTeamRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutTeam")

@@ -32,8 +32,9 @@ package enum SystemAccess {
         case .setPresence(let subject, _):
             role == .supervisor
                 || role.mayOwn && TextKey(subject.rawValue) == TextKey(principal.rawValue)
-        case .setEmailNotifications(let subject, _, _):
-            entry.isAdmin || TextKey(subject.rawValue) == TextKey(principal.rawValue)
+        case .setPreferences(let subject, let preferences):
+            (entry.isAdmin || TextKey(subject.rawValue) == TextKey(principal.rawValue))
+                && (role.hasTeams || role == .admin || !preferences.reachesCustomers)
         case .beginSession(let token):
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)

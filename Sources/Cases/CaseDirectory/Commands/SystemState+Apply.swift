@@ -212,8 +212,7 @@ extension SystemState {
         case .putPrincipal(let entry): try put(entry, by: actor, index: index, returns: returns)
         case .removePrincipal(let id): try remove(id, index: index)
         case .setPresence(let id, let presence): try set(presence, of: id, by: actor)
-        case .setEmailNotifications(let id, let isOn, let language):
-            try setEmailNotifications(of: id, isOn: isOn, language: language, index: index)
+        case .setPreferences(let id, let preferences): try set(preferences, of: id, index: index)
         case .beginNotification(let id): try beginNotification(to: id)
         case .markNotified(let id, let time): try markNotified(id, through: time)
         case .issueToken(let token): try issue(token)

@@ -19,27 +19,6 @@ extension SystemState {
         }
     }
 
-    mutating func setEmailNotifications(
-        of id: PrincipalID,
-        isOn: Bool,
-        language: String,
-        index: LogIndex
-    ) throws(SystemRefusal) -> String {
-        guard var entry = principal(id) else { throw .notFound(field: "name", id: id.rawValue) }
-        guard !isOn || !entry.email.isEmpty else {
-            throw .invalid(
-                field: "enabled",
-                reason: "needs an email address, which an admin can add"
-            )
-        }
-        entry.hasEmailNotifications = isOn
-        // A customer gets no notifications. A change would only raise the directory's version, and so
-        // let them make every admin's open form stale.
-        guard entry.role != .requester else { return id.rawValue }
-        if !language.isEmpty { entry.language = language }
-        return try put(entry, index: index)
-    }
-
     /// Starts a person's notifications at the present, so that no earlier event is emailed. The time
     /// of their last email stays, so that switching off and on does not get around the interval.
     mutating func startNotifications(of id: PrincipalID) {

@@ -248,8 +248,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Removes an article with its earlier versions.
     case removeArticle(String)
     case addQuestion(String, article: String)
-    /// Turns a person's email notifications on or off. An empty language keeps the present one.
-    case setEmailNotifications(PrincipalID, isOn: Bool, language: String)
+    case setPreferences(PrincipalID, Preferences)
     /// The coordinator asks for the right to send a person one email. It is refused within
     /// `SystemLimits.notificationInterval` of the last one.
     case beginNotification(PrincipalID)
@@ -326,7 +325,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putArticle: 160
         case .removeArticle: 161
         case .addQuestion: 162
-        case .setEmailNotifications: 240
+        case .setPreferences: 240
         case .beginNotification: 241
         case .markNotified: 242
         }
@@ -547,9 +546,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(162, since: end)
-        case .setEmailNotifications(let value1, let value2, let value3):
+        case .setPreferences(let value1, let value2):
             let end = writer.count
-            writer.plain(3, value3)
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(240, since: end)
@@ -779,7 +777,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             try reader.advance()
         case 240:
             let outer = try reader.enter()
-            self = .setEmailNotifications(try reader.plain(1), isOn: try reader.plain(2), language: try reader.plain(3))
+            self = .setPreferences(try reader.plain(1), try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 241:
@@ -860,7 +858,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.putArticle(let left160), .putArticle(let right160)): return left160 == right160
         case (.removeArticle(let left161), .removeArticle(let right161)): return left161.hasSameBytes(as: right161)
         case (.addQuestion(let left1, let left2), .addQuestion(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
-        case (.setEmailNotifications(let left1, let left2, let left3), .setEmailNotifications(let right1, let right2, let right3)): return left1 == right1 && left2 == right2 && left3.hasSameBytes(as: right3)
+        case (.setPreferences(let left1, let left2), .setPreferences(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.beginNotification(let left241), .beginNotification(let right241)): return left241 == right241
         case (.markNotified(let left1, let left2), .markNotified(let right1, let right2)): return left1 == right1 && left2 == right2
         default: return true
@@ -1148,6 +1146,48 @@ package struct NewToken: Hashable, Sendable, ProtoMessage {
         guard left.kind == right.kind else { return false }
         guard left.begunWith.hasSameBytes(as: right.begunWith) else { return false }
         guard left.name.hasSameBytes(as: right.name) else { return false }
+        return true
+    }
+}
+
+/// A change of the parts of a `DirectoryEntry` that its person may change. Nil keeps a value.
+package struct Preferences: Hashable, Sendable, ProtoMessage {
+    package var title: String?
+    package var signature: String?
+    package var language: String?
+    package var hasEmailNotifications: Bool?
+
+    package init(
+        title: String? = nil,
+        signature: String? = nil,
+        language: String? = nil,
+        hasEmailNotifications: Bool? = nil
+    ) {
+        self.title = title
+        self.signature = signature
+        self.language = language
+        self.hasEmailNotifications = hasEmailNotifications
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(4, self.hasEmailNotifications)
+        writer.optional(3, self.language)
+        writer.optional(2, self.signature)
+        writer.optional(1, self.title)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.title = try reader.optional(1)
+        self.signature = try reader.optional(2)
+        self.language = try reader.optional(3)
+        self.hasEmailNotifications = try reader.optional(4)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.title.hasSameBytes(as: right.title) else { return false }
+        guard left.signature.hasSameBytes(as: right.signature) else { return false }
+        guard left.language.hasSameBytes(as: right.language) else { return false }
+        guard left.hasEmailNotifications == right.hasEmailNotifications else { return false }
         return true
     }
 }

@@ -1054,8 +1054,10 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     package var phones: [String]
     /// True if an agent or supervisor gets emails about their cases while they are offline.
     package var hasEmailNotifications: Bool
-    /// The language of those emails. Empty for the company's.
+    /// The language of the person's desk and emails. Empty for the browser's and the company's.
     package var language: String
+    /// Replaces the queue's and the company's signature in the person's emails. May be empty.
+    package var signature: String
 
     package init(
         id: PrincipalID,
@@ -1070,7 +1072,8 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         email: String = "",
         phones: [String] = [],
         hasEmailNotifications: Bool = false,
-        language: String = ""
+        language: String = "",
+        signature: String = ""
     ) {
         self.id = id
         self.role = role
@@ -1085,11 +1088,13 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.phones = phones
         self.hasEmailNotifications = hasEmailNotifications
         self.language = language
+        self.signature = signature
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(241, self.language)
         writer.plain(240, self.hasEmailNotifications)
+        writer.plain(226, self.signature)
         writer.repeated(105, self.phones)
         writer.plain(51, self.email)
         writer.plain(50, self.hasAdminPermission)
@@ -1115,6 +1120,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         self.hasAdminPermission = try reader.plain(50)
         self.email = try reader.plain(51)
         self.phones = try reader.repeated(105)
+        self.signature = try reader.plain(226)
         self.hasEmailNotifications = try reader.plain(240)
         self.language = try reader.plain(241)
     }
@@ -1133,6 +1139,7 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
         guard left.phones.hasSameBytes(as: right.phones) else { return false }
         guard left.hasEmailNotifications == right.hasEmailNotifications else { return false }
         guard left.language.hasSameBytes(as: right.language) else { return false }
+        guard left.signature.hasSameBytes(as: right.signature) else { return false }
         return true
     }
 }

@@ -17,6 +17,11 @@ extension DirectoryEntry: DirectoryItem {
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         try state.checkPrincipalID(id, field: "principal.name")
         try IDText.checkTitle(title, field: "principal.title")
+        try Validation.size(
+            signature.utf8,
+            max: SystemLimits.signatureBytesMax,
+            field: "principal.signature"
+        )
         guard role != .system else {
             throw .invalid(field: "principal.role", reason: "is the coordinator's own")
         }

@@ -128,6 +128,7 @@ message Token
 message ListTokensResponse
 message SetupProgress
 message SetEmailNotificationsRequest
+message SetPreferencesRequest
 message Trigger
 message ListTriggersRequest
 message ListTriggersResponse
@@ -156,6 +157,9 @@ message GetCustomerRequest
 message CustomerResponse
 message FindCustomersRequest
 message FindCustomersResponse
+message ListCustomersRequest
+message ListCustomersResponse
+message ListedCustomer
 message ChangeCustomerRequest
 message MergeCustomersRequest
 message UndoCustomerMergeRequest
@@ -631,6 +635,7 @@ field Principal 50 admin admin bool plain
 field Principal 51 email email string plain
 field Principal 52 session_renewed_until sessionRenewedUntil int64 plain
 field Principal 80 setup setup SetupProgress optional
+field Principal 226 signature signature string plain
 field Principal 240 email_notifications emailNotifications bool plain
 field Principal 241 language language string plain
 field PutPrincipalRequest 1 idempotency_key idempotencyKey string plain
@@ -814,10 +819,17 @@ field SetupProgress 4 hours hours bool plain
 field SetupProgress 5 sla sla bool plain
 field SetupProgress 6 teammates teammates bool plain
 field SetupProgress 7 backup backup bool plain
+field SetupProgress 8 chat chat bool plain
+field SetupProgress 9 form form bool plain
+field SetupProgress 10 articles articles bool plain
 field SetEmailNotificationsRequest 1 idempotency_key idempotencyKey string plain
 field SetEmailNotificationsRequest 2 name name string plain
 field SetEmailNotificationsRequest 3 enabled enabled bool plain
 field SetEmailNotificationsRequest 4 language language string plain
+field SetPreferencesRequest 1 idempotency_key idempotencyKey string plain
+field SetPreferencesRequest 2 display_name displayName string optional
+field SetPreferencesRequest 3 signature signature string optional
+field SetPreferencesRequest 4 language language string optional
 field Trigger 1 name name string plain
 field Trigger 2 position position uint32 plain
 field Trigger 3 disabled disabled bool plain
@@ -943,6 +955,15 @@ field FindCustomersRequest 1 words words string plain
 field FindCustomersRequest 2 limit limit uint32 plain
 field FindCustomersRequest 3 profiles_only profilesOnly bool plain
 field FindCustomersResponse 1 customers customers Customer repeated
+field ListCustomersRequest 1 words words string plain
+field ListCustomersRequest 2 page_size pageSize uint32 plain
+field ListCustomersRequest 3 page_token pageToken string plain
+field ListCustomersResponse 1 customers customers ListedCustomer repeated
+field ListCustomersResponse 2 next_page_token nextPageToken string plain
+field ListedCustomer 1 customer customer Customer plain
+field ListedCustomer 2 case_count caseCount uint64 plain
+field ListedCustomer 3 last_contact_at lastContactAt int64 plain
+field ListedCustomer 4 is_unverified isUnverified bool plain
 field ChangeCustomerRequest 1 idempotency_key idempotencyKey string plain
 field ChangeCustomerRequest 2 customer customer string plain
 field ChangeCustomerRequest 3 expected_version expectedVersion uint64 optional
@@ -1679,6 +1700,7 @@ method /casecluster.v1.Directory/RemovePrincipal NameRequest DirectoryReceipt
 method /casecluster.v1.Directory/ListPrincipals ListDirectoryRequest ListPrincipalsResponse
 method /casecluster.v1.Directory/SetPresence SetPresenceRequest DirectoryReceipt
 method /casecluster.v1.Directory/SetEmailNotifications SetEmailNotificationsRequest DirectoryReceipt
+method /casecluster.v1.Directory/SetPreferences SetPreferencesRequest DirectoryReceipt
 method /casecluster.v1.Directory/Here HereRequest HereResponse
 method /casecluster.v1.Directory/Me MeRequest Principal
 method /casecluster.v1.Directory/PutTeam PutTeamRequest DirectoryReceipt
@@ -1726,6 +1748,7 @@ method /casecluster.v1.Webhooks/Deliveries WebhookRequest WebhookDeliveries
 method /casecluster.v1.Webhooks/Skip SkipEventRequest DirectoryReceipt
 method /casecluster.v1.Customers/Get GetCustomerRequest CustomerResponse
 method /casecluster.v1.Customers/Find FindCustomersRequest FindCustomersResponse
+method /casecluster.v1.Customers/List ListCustomersRequest ListCustomersResponse
 method /casecluster.v1.Customers/Change ChangeCustomerRequest CustomerReceipt
 method /casecluster.v1.Customers/Merge MergeCustomersRequest CustomerReceipt
 method /casecluster.v1.Customers/UndoMerge UndoCustomerMergeRequest CustomerReceipt

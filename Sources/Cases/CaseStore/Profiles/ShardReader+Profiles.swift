@@ -26,6 +26,23 @@ extension ShardReader {
         return found
     }
 
+    /// Returns up to `limit` profiles whose ID is below `end`, newest first.
+    package func profiles(below end: Int64, limit: Int) throws(StoreError) -> [ProfileRecord] {
+        let select = """
+            SELECT record FROM profiles WHERE id < ? AND erased_at IS NULL ORDER BY id DESC LIMIT ?
+            """
+        return try sql.all(select, end, limit) { try $0.value(0, as: ProfileRecord.self) }
+    }
+
+    /// Returns whether the requester has a case of any status here. It costs two index lookups.
+    package func hasCase(of requester: PrincipalID) throws(StoreError) -> Bool {
+        let select = """
+            SELECT 1 FROM cases WHERE requester = ?1
+            UNION ALL SELECT 1 FROM archived WHERE requester = ?1
+            """
+        return try sql.first(select, requester.rawValue) { $0.integer(0) } != nil
+    }
+
     /// Returns up to `limit` profiles in which each word of `text` begins a word of the name, the
     /// company, an address or a number. The search reads the rows of its rarest word, so it may
     /// miss a profile if all its words are very common.

@@ -132,7 +132,7 @@ extension CaseClient {
         /// - Parameters:
         ///   - enabled: True to get the emails. That needs `Principal.email`.
         ///   - name: The person's name. "me" or empty means the caller.
-        ///   - language: The language of the emails, such as "sv". Empty keeps the present one.
+        ///   - language: A new `Principal.language`, such as "sv". Empty keeps the present one.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -143,6 +143,19 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
             try await client.command(DirectoryMethods.setEmailNotifications, .with { $0.enabled = enabled; $0.name = name; $0.language = language }, options).directoryVersion
+        }
+
+        /// Changes the caller's own display name, signature or language. All staff and admins may.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func setPreferences(
+            _ request: SetPreferencesRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.setPreferences, request, options).directoryVersion
         }
 
         /// Reports that the caller has typed or clicked and is therefore present. The desk (the agents'
@@ -587,6 +600,24 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [Customer] {
             try await client.read(CustomersMethods.find, .with { $0.words = words; $0.limit = limit; $0.profilesOnly = profilesOnly }, options).customers
+        }
+
+        /// Lists customers with or without a profile, by their newest case that the caller may see, newest
+        /// first. A profile without such a case stands at the time of its creation. A reviewer gets only the
+        /// customers of their teams' cases.
+        /// - Parameters:
+        ///   - words: If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
+        ///     page.
+        ///   - pageSize: The number of customers, from 1 to 50. 0 selects the default of 50.
+        ///   - pageToken: The token from the previous page.
+        ///   - options: The deadline and token of this call.
+        public func list(
+            matching words: String = "",
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ListCustomersResponse {
+            try await client.read(CustomersMethods.list, .with { $0.words = words; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Changes a profile. If the customer has none, the call creates it.

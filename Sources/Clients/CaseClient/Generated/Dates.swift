@@ -369,6 +369,14 @@ extension CustomerMerge {
     }
 }
 
+extension ListedCustomer {
+    /// The time of the last message or new case among their newest cases. 0 if they have none.
+    public var lastContactAt: Date? {
+        get { Date?(milliseconds: lastContactAtMs) }
+        set { lastContactAtMs = newValue.milliseconds }
+    }
+}
+
 extension SearchResponse {
     /// The search has covered the cases created at or after this time. Unset on the last page.
     public var searchedSince: Date? {

@@ -13,13 +13,15 @@ struct CustomerCommand: AsyncParsableCommand {
             EXAMPLES
               casectl customer set ann@example.com --name "Ann Berg" --add +46701740612
               casectl customer show +46701740612
+              casectl customer list --limit 200
               casectl customer find berg
               casectl customer merge ann@example.com --with bakery@example.com
               casectl customer export ann@example.com > ann.json
               casectl customer erase ann@example.com
             """,
         subcommands: [
-            Show.self, Find.self, Change.self, Merge.self, UndoMerge.self, Export.self, Erase.self,
+            Show.self, List.self, Find.self, Change.self, Merge.self, UndoMerge.self, Export.self,
+            Erase.self,
         ]
     )
 
@@ -63,6 +65,31 @@ struct CustomerCommand: AsyncParsableCommand {
             try session.show(
                 page.customer.json + ["cases": cases, "other_teams_case_count": count],
                 page.customer.text + "\n" + table.text + others
+            )
+        }
+    }
+
+    struct List: SessionCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "List customers with their number of cases, the newest case first."
+        )
+
+        @Option(help: "The maximum number of customers. 0 lists all.") var limit: UInt = 50
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let most = limit == 0 ? Int.max : Int(clamping: limit)
+            var (found, token) = ([ListedCustomer](), "")
+            repeat {
+                let page = try await session.client.customers.list(pageToken: token)
+                found += page.customers
+                token = page.nextPageToken
+            } while !token.isEmpty && found.count < most
+            try session.show(
+                Array(found.prefix(most)),
+                columns: [
+                    "id", "name", "company", "addresses", "phones", "case_count", "last_contact_at",
+                ]
             )
         }
     }

@@ -17,8 +17,8 @@ struct AgentCommand: AsyncParsableCommand {
               casectl token issue anna
             """,
         subcommands: AgentOptions.commands + [
-            InviteCommand.self, PresenceCommand.self, NotificationsCommand.self, Relieve.self,
-            RestoreEntry<Self>.self,
+            InviteCommand.self, PresenceCommand.self, NotificationsCommand.self,
+            PreferencesCommand.self, Relieve.self, RestoreEntry<Self>.self,
         ]
     )
 

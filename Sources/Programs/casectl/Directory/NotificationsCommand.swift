@@ -26,7 +26,7 @@ struct NotificationsCommand: AsyncParsableCommand {
     @Option(help: "The person's name in the directory. Default: yourself.")
     var name: String?
 
-    @Option(help: "The language of the emails, such as sv. Default: as before, or the company's.")
+    @Option(help: "The language of the emails and the desk, such as sv. Default: as before.")
     var emailLanguage: String?
 
     @OptionGroup var keyOption: KeyOption

@@ -531,6 +531,21 @@ extension Customer: JSONConvertible {
     }
 }
 
+extension ListedCustomer: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": customer.id,
+            "name": JSONValue.optional(customer.name),
+            "company": JSONValue.optional(customer.company),
+            "addresses": customer.addresses,
+            "phones": customer.phones,
+            "case_count": caseCount,
+            "last_contact_at": Times.json(lastContactAtMs),
+            "is_unverified": isUnverified
+        ]
+    }
+}
+
 extension CustomerEvent: JSONConvertible {
     var json: JSONValue {
         [
@@ -701,7 +716,8 @@ extension Principal: JSONConvertible {
             "admin": admin,
             "email": JSONValue.optional(email),
             "email_notifications": JSONValue.optional(emailNotifications),
-            "language": JSONValue.optional(language)
+            "language": JSONValue.optional(language),
+            "signature": JSONValue.optional(signature)
         ]
     }
 }

@@ -42,6 +42,8 @@ enum ShardQuestion {
         130: ReadCustomer.self,
         131: ReadProfile.self,
         132: FindProfiles.self,
+        226: ListProfiles.self,
+        227: ReadNewestCases.self,
         127: SearchTexts.self,
         125: SearchParts.self,
         126: ReadHits.self,
@@ -85,6 +87,8 @@ extension FindWords { static let fieldNumber: UInt64 = 145 }
 extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
 extension ReadProfile { static let fieldNumber: UInt64 = 131 }
 extension FindProfiles { static let fieldNumber: UInt64 = 132 }
+extension ListProfiles { static let fieldNumber: UInt64 = 226 }
+extension ReadNewestCases { static let fieldNumber: UInt64 = 227 }
 extension SearchTexts { static let fieldNumber: UInt64 = 127 }
 extension SearchParts { static let fieldNumber: UInt64 = 125 }
 extension ReadHits { static let fieldNumber: UInt64 = 126 }
@@ -492,6 +496,119 @@ package struct FindProfiles: Hashable, Sendable, ProtoMessage {
         guard left.limit == right.limit else { return false }
         guard left.inNotes == right.inNotes else { return false }
         return true
+    }
+}
+
+/// Lists a shard's profiles, newest first. The results have no notes.
+package struct ListProfiles: Hashable, Sendable, ProtoMessage {
+    /// Only IDs below this number are listed.
+    package var below: Int64
+    package var limit: Int
+
+    package init(
+        below: Int64 = 0,
+        limit: Int
+    ) {
+        self.below = below
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.limit)
+        writer.plain(1, self.below)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.below = try reader.plain(1)
+        self.limit = try reader.plain(2)
+    }
+}
+
+/// Reads a shard's part of several customers' cases. Each query names the requesters of one.
+package struct ReadNewestCases: Hashable, Sendable, ProtoMessage {
+    /// The result of one query.
+    package struct Cases: Hashable, Sendable, ProtoMessage {
+        package var count: UInt64
+        /// The first page.
+        package var newest: [ReadNewestCases.Contact]
+
+        package init(
+            count: UInt64 = 0,
+            newest: [ReadNewestCases.Contact] = []
+        ) {
+            self.count = count
+            self.newest = newest
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(2, self.newest)
+            writer.plain(1, self.count)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.count = try reader.plain(1)
+            self.newest = try reader.repeated(2)
+        }
+    }
+
+    /// The facts of a case that a list of customers needs.
+    package struct Contact: Hashable, Sendable, ProtoMessage {
+        package var id: CaseID
+        /// Empty if the customer has no name on this case.
+        package var name: String
+        package var isUnverified: Bool
+        /// The time of the last message, or else of the creation.
+        package var at: Timestamp
+
+        package init(
+            id: CaseID,
+            name: String = "",
+            isUnverified: Bool = false,
+            at: Timestamp
+        ) {
+            self.id = id
+            self.name = name
+            self.isUnverified = isUnverified
+            self.at = at
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(4, self.at)
+            writer.plain(3, self.isUnverified)
+            writer.plain(2, self.name)
+            writer.plain(1, self.id)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.plain(1)
+            self.name = try reader.plain(2)
+            self.isUnverified = try reader.plain(3)
+            self.at = try reader.plain(4)
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.id == right.id else { return false }
+            guard left.name.hasSameBytes(as: right.name) else { return false }
+            guard left.isUnverified == right.isUnverified else { return false }
+            guard left.at == right.at else { return false }
+            return true
+        }
+    }
+
+    package var queries: [CaseQuery]
+
+    package init(
+        _ queries: [CaseQuery] = []
+    ) {
+        self.queries = queries
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.queries)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.queries = try reader.repeated(1)
     }
 }
 

@@ -17,7 +17,7 @@ import Testing
     }
 
     private func turn(_ isOn: Bool, _ name: String = "anna") -> SystemCommand {
-        .setEmailNotifications(PrincipalID(name), isOn: isOn, language: "")
+        .setPreferences(PrincipalID(name), Preferences(hasEmailNotifications: isOn))
     }
 
     @Test mutating func onlyThePersonAndAdminsTurnTheSwitchAndItNeedsAnAddress() {

@@ -26,7 +26,7 @@ extension ServiceContext {
         CasesMethods.list.path, CasesMethods.count.path, CasesMethods.watch.path,
         CasesMethods.desk.path, DirectoryMethods.signIn.path, CustomersMethods.get.path,
         CustomersMethods.find.path, AssistantMethods.suggest.path, AssistantMethods.evaluate.path,
-        DirectoryMethods.signOut.path,
+        DirectoryMethods.signOut.path, CustomersMethods.list.path,
     ]
 
     /// Admission control for all client calls. Authenticates the caller and checks the rate limit

@@ -32,11 +32,13 @@ struct SignInEmails: Sendable {
         guard var mail = accounts.automaticMail(to: address, mark: "sign-in-") else {
             return .noMailbox
         }
+        // A staff member's own choice comes before the language of whoever asks.
+        let own = kind == .customerLink ? "" : state.staff(withEmail: address)?.language ?? ""
         mail.message.write(
             kind,
             link: link,
             company: state.companyName,
-            in: state.language(preferring: language)
+            in: state.language(preferring: own.isEmpty ? language : own)
         )
         switch await accounts.sendAtOnce(mail) {
         case .taken:

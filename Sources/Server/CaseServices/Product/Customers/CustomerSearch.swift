@@ -8,7 +8,7 @@ import WordMatch
 /// Finds customers by what somebody has begun to type.
 extension CustomerService {
     private static let foundDefault = 10
-    private static let foundMax = 50
+    static let foundMax = 50
 
     func find(
         _ request: FindCustomersRequest,
@@ -54,7 +54,7 @@ extension CustomerService {
 
     /// Returns cases whose customer may match. Like a search, it scans only the latest cases for
     /// parts of words, and asks the index for the older ones.
-    private func candidates(_ words: CaseWords, by actor: Actor) async throws -> [CaseRecord] {
+    func candidates(_ words: CaseWords, by actor: Actor) async throws -> [CaseRecord] {
         var query = TextQuery(filter: CaseQuery(scope: actor), limit: Self.foundMax / 2)
         let share = SearchService.partsMax / context.shards.count
         let scans = try await context.queryAll(
@@ -139,7 +139,7 @@ extension ServiceContext {
         return found
     }
 
-    fileprivate func listed(
+    func listed(
         _ profile: ProfileRecord?,
         _ identities: [PrincipalID],
         latestName: String

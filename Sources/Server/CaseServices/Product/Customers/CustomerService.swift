@@ -18,6 +18,7 @@ struct CustomerService: Sendable {
     func register(in router: inout RPCRouter) {
         context.serve(&router, CustomersMethods.get) { try await get($0, by: $1) }
         context.serve(&router, CustomersMethods.find) { try await find($0, by: $1) }
+        context.serve(&router, CustomersMethods.list) { try await list($0, by: $1) }
         context.serve(&router, CustomersMethods.change) { try await change($0, by: $1) }
         context.serve(&router, CustomersMethods.merge) { try await merge($0, by: $1) }
         context.serve(&router, CustomersMethods.undoMerge) { try await undoMerge($0, by: $1) }
@@ -86,16 +87,16 @@ struct CustomerService: Sendable {
 }
 
 extension [CaseRecord] {
-    /// The customer's name on the latest case that has one, or an empty string. A number or an
-    /// address that stands in for a name does not count, and a stranger who has typed the address
-    /// renames no verified customer.
+    var latestName: String { map { ReadNewestCases.Contact($0) }.latestName }
+}
+
+extension [ReadNewestCases.Contact] {
+    /// The customer's name on the latest case that has one, or an empty string. A stranger who has
+    /// typed the address renames no verified customer.
     var latestName: String {
         let verified = filter { !$0.isUnverified }
-        let named = (verified.isEmpty ? self : verified).filter {
-            $0.requester.name.contains(where: \.isLetter)
-                && $0.requester.name != $0.requester.address
-        }
-        return named.max { $0.id < $1.id }?.requester.name ?? ""
+        let named = (verified.isEmpty ? self : verified).filter { !$0.name.isEmpty }
+        return named.max { $0.id < $1.id }?.name ?? ""
     }
 }
 

@@ -26,6 +26,42 @@ extension FindProfiles: ShardQuery {
     }
 }
 
+extension ListProfiles: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [ProfileRecord] {
+        try shard.profiles(below: below, limit: limit).map(\.withoutNotes)
+    }
+}
+
+extension ReadNewestCases: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [Cases] {
+        try queries.map { query in
+            // Most customers have no case in most shards.
+            guard try query.requesters.contains(where: { try shard.hasCase(of: $0) }) else {
+                return Cases(count: 0, newest: [])
+            }
+            let newest = try shard.list(query).records.map { Contact($0) }
+            guard newest.count == query.limit else {
+                return Cases(count: UInt64(newest.count), newest: newest)
+            }
+            return Cases(count: try shard.counts([query])[0], newest: newest)
+        }
+    }
+}
+
+extension ReadNewestCases.Contact {
+    /// A number or an address that stands in for a name does not count.
+    init(_ record: CaseRecord) {
+        let name = record.requester.name
+        let isName = name.contains(where: \.isLetter) && name != record.requester.address
+        self.init(
+            id: record.id,
+            name: isName ? name : "",
+            isUnverified: record.isUnverified,
+            at: record.lastMessage?.at ?? record.createdAt
+        )
+    }
+}
+
 extension ProfileRecord {
     /// The profile as a list of search results needs it.
     var withoutNotes: ProfileRecord {

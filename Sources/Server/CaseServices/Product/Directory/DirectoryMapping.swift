@@ -39,6 +39,7 @@ extension Principal {
         admin = entry.hasAdminPermission
         email = entry.email
         (emailNotifications, language) = (entry.hasEmailNotifications, entry.language)
+        signature = entry.signature
     }
 
     private static func stripped(_ uri: String, _ scheme: String) -> String? {

@@ -43,6 +43,7 @@ struct DirectoryService: Sendable {
         remove(&router, DirectoryMethods.revokeToken) { .revokeToken($0) }
         context.change(&router, DirectoryMethods.setPresence, setPresence)
         context.change(&router, DirectoryMethods.setEmailNotifications, setEmailNotifications)
+        context.change(&router, DirectoryMethods.setPreferences, setPreferences)
         context.change(&router, DirectoryMethods.issueToken, issueToken)
         context.change(&router, DirectoryMethods.rotateTokenKey, rotateTokenKey)
         router.unary(DirectoryMethods.here) { [context] request, reply in
@@ -173,7 +174,8 @@ struct DirectoryService: Sendable {
                 phones: role == .requester
                     ? [] : found.phones.map { CallParty($0, countryCode: countryCode).text },
                 hasEmailNotifications: found.emailNotifications,
-                language: try emailLanguage(found.language, field: "principal.language")
+                language: try knownLanguage(found.language, field: "principal.language"),
+                signature: found.signature
             )
         )
     }
@@ -253,7 +255,7 @@ extension DirectoryEntry {
         entry.contacts = []
         entry.email = ""
         entry.phones = []
-        (entry.hasEmailNotifications, entry.language) = (false, "")
+        (entry.hasEmailNotifications, entry.language, entry.signature) = (false, "", "")
         return entry
     }
 }

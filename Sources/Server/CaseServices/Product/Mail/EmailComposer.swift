@@ -16,8 +16,8 @@ struct EmailComposer {
     let state: SystemState
     /// The cluster's settings. A preview may change them.
     var settings: ClusterSettings
-    /// The queue's own signature, or empty.
-    var queueSignature: String
+    /// The signature of the author, or else of the queue. Empty if neither has one.
+    var ownSignature: String
     /// The URL of the case's page (`…/case#…`). Empty if the recipient gets none.
     var link = ""
     /// The time from which the days for reopening a resolved case count.
@@ -29,7 +29,9 @@ struct EmailComposer {
     init(_ message: OutboundMessage, _ state: SystemState, now: Timestamp) {
         (self.message, self.state, self.settings, self.now) = (message, state, state.settings, now)
         sender = state.mailSender(for: message.record.queue, writtenTo: message.writtenTo)
-        queueSignature = state.queue(message.record.queue)?.signature ?? ""
+        let authors = message.isAutomatic ? "" : state.principal(message.by)?.signature ?? ""
+        let queues = state.queue(message.record.queue)?.signature ?? ""
+        ownSignature = authors.isEmpty ? queues : authors
     }
 
     /// The email, from the case's queue and in the customer's thread. Its sender's address is empty
@@ -153,7 +155,7 @@ struct EmailComposer {
     }
 
     private var signature: String {
-        let choices = [queueSignature, settings.signature, sender?.queue.signature ?? ""]
+        let choices = [ownSignature, settings.signature, sender?.queue.signature ?? ""]
         return names.signature(choices.first { !$0.isEmpty } ?? "", team: t("Customer service"))
     }
 

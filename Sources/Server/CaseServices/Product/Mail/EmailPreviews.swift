@@ -40,7 +40,7 @@ struct EmailPreviews: Sendable {
         var composer = EmailComposer(message, state, now: message.mail.sentAt)
         composer.settings = settings
         if request.settings.contains(where: { $0.name == "signature" }) {
-            composer.queueSignature = ""
+            composer.ownSignature = ""
         }
         // An email that never left shows the buttons that it will have once email is set up.
         let isMailed = !message.mail.externalKey.isEmpty

@@ -1,0 +1,150 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import CaseStore
+import Primitives
+
+/// Lists customers. No table holds them, so the list walks the cases and the profiles from the newest
+/// on, and takes each customer where they first appear. A page costs the same however many there are.
+extension CustomerService {
+    /// The number of cases, and of profiles, that one step of the walk reads.
+    private static let stepSize = 100
+    /// The most steps for one page. More are needed only if a few customers have most of the cases.
+    private static let stepsMax = 10
+    /// The number of a customer's newest cases, in each shard, that give their name and last contact.
+    private static let newestMax = 5
+
+    /// A position above that of every case and profile.
+    private static let top: Int64 = 1 << 61
+
+    /// A customer with their position, by which the list descends.
+    private struct Row {
+        let position: Int64
+        let listed: ListedCustomer
+    }
+
+    /// A case and a profile may have the same ID, so the last bit tells them apart.
+    private static func position(_ id: CaseID, isCase: Bool) -> Int64 {
+        Int64(id.rawValue) * 2 + (isCase ? 1 : 0)
+    }
+
+    func list(
+        _ request: ListCustomersRequest,
+        by actor: Actor
+    ) async throws -> ListCustomersResponse {
+        if actor.role != .reviewer { try requirePerson(actor) }
+        guard request.pageSize <= Self.foundMax else {
+            throw WireError.invalid("page_size", "must be at most \(Self.foundMax)")
+        }
+        let limit = request.pageSize == 0 ? Self.foundMax : Int(request.pageSize)
+        guard request.words.allSatisfy(\.isWhitespace) else {
+            let found = try await search(request.words, limit: limit, by: actor)
+            return .with { $0.customers = found.map(\.listed) }
+        }
+        guard let start = request.pageToken.isEmpty ? Self.top : Int64(request.pageToken),
+            (1...Self.top).contains(start)
+        else { throw WireError.invalid("page_token", "is not a token of this list") }
+        var (found, seen) = ([Row](), Set<PrincipalID>())
+        var end = start
+        for _ in 0..<Self.stepsMax {
+            let step = try await identities(below: end, by: actor)
+            let new = step.identities.filter { seen.insert($0).inserted }
+            for row in try await rows(of: new, by: actor)
+            where row.position < start && !found.contains(where: { $0.position == row.position }) {
+                found.append(row)
+            }
+            end = step.end
+            if end == 0 || found.count(where: { $0.position >= step.end }) > limit { break }
+        }
+        // A profile may bring a customer whose newest case the walk has not reached yet.
+        let reached = found.filter { $0.position >= end }.sorted { $0.position > $1.position }
+        if reached.count > limit { end = reached[limit - 1].position }
+        var response = ListCustomersResponse()
+        response.customers = reached.prefix(limit).map(\.listed)
+        response.nextPageToken = end > 0 ? String(end) : ""
+        return response
+    }
+
+    /// Returns the identities of all cases and profiles from below `start` down to `end`, which is 0
+    /// if there are no more.
+    private func identities(
+        below start: Int64,
+        by actor: Actor
+    ) async throws -> (identities: [PrincipalID], end: Int64) {
+        var query = CaseQuery(scope: actor, sort: .createdDescending, limit: Self.stepSize)
+        query.after = CaseSortKey([-(start / 2)])
+        let pages = try await context.queryAll(ListCases(query))
+        let cases = ListService.merge(pages, query.sort, limit: query.limit)
+        var profiles: [ProfileRecord] = []
+        if actor.role.isPerson {
+            let query = ListProfiles(below: (start + 1) / 2, limit: Self.stepSize)
+            profiles = try await context.queryAll(query).joined().sorted { $0.id > $1.id }
+        }
+        var end: Int64 = 0
+        if let next = cases.next { end = 1 - 2 * next.parts[0] }
+        if profiles.count >= Self.stepSize {
+            end = max(end, Self.position(profiles[Self.stepSize - 1].id, isCase: false))
+        }
+        let records = cases.records.filter { Self.position($0.id, isCase: true) >= end }
+        profiles.removeAll { Self.position($0.id, isCase: false) < end }
+        return (records.map(\.requester.principal) + profiles.flatMap(\.identities), end)
+    }
+
+    private func search(_ text: String, limit: Int, by actor: Actor) async throws -> [Row] {
+        let words = CaseWords(text)
+        let profiles = try await context.findProfiles(text, for: actor, limit: limit)
+        let records = try await candidates(words, by: actor)
+            .filter { words.fitCustomer(of: $0) }.sorted { $0.id > $1.id }
+        let all =
+            profiles.compactMap(\.identities.first).map { PrincipalID($0) }
+            + records.map(\.requester.principal)
+        var seen: Set<PrincipalID> = []
+        let distinct = all.filter { seen.insert($0).inserted }
+        let found = try await rows(of: Array(distinct.prefix(Self.stepSize)), by: actor)
+        return found.prefix(limit).sorted { $0.position > $1.position }
+    }
+
+    /// Returns one row for each customer who has one of the identities, in their order. Visitors and
+    /// callers who left neither a name nor an address are left out.
+    private func rows(of identities: [PrincipalID], by actor: Actor) async throws -> [Row] {
+        guard !identities.isEmpty else { return [] }
+        let profiles = try await context.profiles(of: identities)
+        let others = try await context.profiles(of: profiles.flatMap(\.identities))
+        var customers: [(profile: ProfileRecord?, identities: [PrincipalID])] = []
+        var seen: Set<PrincipalID> = []
+        for identity in identities where !seen.contains(identity) {
+            let names = context.requesters(of: [identity])
+            let profile = profiles.first { $0.identities.contains(where: names.contains) }
+            let own = profile?.ownIdentities(among: others) ?? [identity]
+            seen.formUnion(context.requesters(of: own))
+            // An older profile may have taken every identity between the two reads.
+            if !own.isEmpty { customers.append((profile, own)) }
+        }
+        let queries = customers.map { customer in
+            CaseQuery(
+                scope: actor,
+                requesters: context.requesters(of: customer.identities),
+                sort: .createdDescending,
+                limit: Self.newestMax
+            )
+        }
+        let shards = try await context.queryAll(ReadNewestCases(queries))
+        return customers.enumerated().compactMap { index, known -> Row? in
+            let newest = shards.flatMap { $0[index].newest }
+            let name = newest.latestName
+            guard known.profile != nil || !name.isEmpty || !known.identities[0].isAnonymous else {
+                return nil
+            }
+            var listed = ListedCustomer()
+            listed.customer = context.listed(known.profile, known.identities, latestName: name)
+            listed.caseCount = shards.map { $0[index].count }.reduce(0, +)
+            listed.lastContactAtMs = newest.map(\.at.rawValue).max() ?? 0
+            listed.isUnverified = known.profile == nil && newest.allSatisfy(\.isUnverified)
+            if let id = newest.map(\.id).max() {
+                return Row(position: Self.position(id, isCase: true), listed: listed)
+            }
+            guard let profile = known.profile, actor.role.isPerson else { return nil }
+            return Row(position: Self.position(profile.id, isCase: false), listed: listed)
+        }
+    }
+}

@@ -1,0 +1,60 @@
+import CaseAPI
+import CaseDirectory
+import CaseModel
+import Primitives
+import Translations
+
+extension DirectoryService {
+    @Sendable
+    func setEmailNotifications(
+        _ request: SetEmailNotificationsRequest,
+        _ actor: Actor
+    ) throws(WireError) -> SystemChange<DirectoryReceipt> {
+        let isMe = request.name.isEmpty || request.name == "me"
+        let language = try knownLanguage(request.language, field: "language")
+        let preferences = Preferences(
+            language: language.isEmpty ? nil : language,
+            hasEmailNotifications: request.enabled
+        )
+        return SystemChange(
+            command: .setPreferences(isMe ? actor.id : PrincipalID(request.name), preferences),
+            answer: DirectoryReceipt.init
+        )
+    }
+
+    @Sendable
+    func setPreferences(
+        _ request: SetPreferencesRequest,
+        _ actor: Actor
+    ) throws(WireError) -> SystemChange<DirectoryReceipt> {
+        guard actor.role.hasTeams || actor.role == .admin else {
+            throw .forbidden(actor.role, needs: "an agent, a supervisor, a reviewer or an admin")
+        }
+        var preferences = Preferences(signature: request.signature)
+        if let name = request.displayName {
+            let title = name.split(separator: " ").joined(separator: " ")
+            // The directory has no translations, and so cannot know this name.
+            guard !Language.all.contains(where: { t in t("AI agent") == title }) else {
+                throw WireError(SystemRefusal.exists(field: "display_name", id: title))
+            }
+            preferences.title = title
+        }
+        if let code = request.language {
+            preferences.language = try knownLanguage(code, field: "language")
+        }
+        return SystemChange(
+            command: .setPreferences(actor.id, preferences),
+            answer: DirectoryReceipt.init
+        )
+    }
+
+    /// Returns the code of a language that the desk speaks. An empty code stays empty.
+    func knownLanguage(_ code: String, field: String) throws(WireError) -> String {
+        guard !code.isEmpty else { return "" }
+        guard let language = Language.named(code) else {
+            let known = Language.all.map(\.code).joined(separator: ", ")
+            throw .invalid(field, "must be one of: \(known)")
+        }
+        return language.code
+    }
+}
