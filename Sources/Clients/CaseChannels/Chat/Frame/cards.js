@@ -1,11 +1,13 @@
-// The questions below the conversation: the email address, whether the solution or the AI agent's answer works, and the rating.
+// The questions below the conversation: the email address, whether the solution or the AI agent's answer works, the rating,
+// and whether to end the chat.
 import { box, complain } from "./composer.js";
 import { insist, makeKey } from "./requests.js";
 import { outlivesPage, read, write } from "./storage.js";
 import { find, appendNote, scrollToEnd, texts } from "./thread.js";
 
 const contact = find("#contact"), address = find("#address"), question = find("#question"), rating = find("#rating");
-const helped = find("#helped");
+const helped = find("#helped"), ending = find("#ending"), end = find("#end");
+const usualReason = contact.querySelector("small").textContent;
 // The visitor's own choice to show or hide the question for the address.
 let wantsContact;
 // The cards that were answered since the last state. They stay hidden until the next one.
@@ -17,11 +19,11 @@ export function rejectAddress(text) {
   if (text) address.focus();
 }
 
-// Returns the name and the address for the first line, or null if the address has a mistake.
+// Returns the name and the address for the first line, or null if the address has a mistake or is missing.
 export function contactDetails() {
   if (contact.hidden) return {};
-  rejectAddress(address.validity.typeMismatch ? texts.badAddress : "");
-  return address.validity.typeMismatch ? null : { name: find("#name").value.trim(), address: address.value };
+  rejectAddress(address.validity.valid ? "" : texts.badAddress);
+  return !address.validity.valid ? null : { name: find("#name").value.trim(), address: address.value };
 }
 
 let shown = {};
@@ -34,9 +36,15 @@ export function showCards(now = shown) {
   const lacksAddress = hasChat ? canAddAddress && !answered.has(contact) : !isSigned;
   const asks = address.value || (!isWithAI && (hasChat ? !hasReply || !outlivesPage() : !texts.repliesNow));
   find("#fleeting").hidden = outlivesPage();
-  find("#by-email").hidden = !lacksAddress;
+  // With nobody there, a reply can only come by email.
+  address.required = lacksAddress && !hasChat && !isWithAI && !texts.repliesNow && Boolean(texts.sendsEmail);
+  contact.querySelector("small").textContent = address.required ? texts.needsAddress : usualReason;
+  find("#by-email").hidden = !lacksAddress || address.required;
+  end.hidden = !hasChat;
+  if (!hasChat) ending.hidden = true;
+  find("#last-chance").hidden = !lacksAddress;
   for (const [card, isShown] of [
-    [contact, lacksAddress && (wantsContact ?? asks)], [rating, may("submit-survey")],
+    [contact, address.required || lacksAddress && (wantsContact ?? asks)], [rating, may("submit-survey")],
     // A visitor who reads an article for minutes can still say that it helped, until a person replies.
     [question, may("reject-solution") && !isWithAI], [helped, may("accept-solution") && hasOffer && !hasReply],
   ]) {
@@ -66,6 +74,25 @@ find("#by-email").onclick = () => {
   scrollToEnd();
   if (wantsContact) address.focus();
 };
+
+// `endChat` returns once the outcome is known.
+export function startEnding(endChat) {
+  const ask = asks => {
+    ending.hidden = !asks;
+    end.ariaExpanded = asks;
+    (asks ? ending.querySelector("[type=reset]") : box).focus();
+    scrollToEnd();
+  };
+  end.onclick = () => ask(ending.hidden);
+  ending.onreset = () => ask(false);
+  ending.onsubmit = async event => {
+    event.preventDefault();
+    if (ending.ariaBusy) return;
+    ending.ariaBusy = true;
+    await endChat();
+    ending.ariaBusy = null;
+  };
+}
 
 contact.onsubmit = async event => {
   event.preventDefault();

@@ -1,10 +1,11 @@
 // One visitor's chat: joins the outbox, the stream and the page.
 import { openArticle, suggest } from "./articles.js";
-import { contactDetails, rejectAddress, showCards } from "./cards.js";
+import { contactDetails, rejectAddress, showCards, startEnding } from "./cards.js";
 import { box, complain, giveBack, startComposer } from "./composer.js";
 import { Outbox, unsent } from "./outbox.js";
-import { insist } from "./requests.js";
-import { outlivesPage, read, write } from "./storage.js";
+import { personOf, takeFound } from "./person.js";
+import { insist, pause, post, setPending } from "./requests.js";
+import { keys, outlivesPage, read, write } from "./storage.js";
 import { Stream } from "./stream.js";
 import { find, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
 
@@ -15,6 +16,8 @@ const typingMs = 6000;
 const ringMs = 120000;
 // Fewer failed attempts than this are a change of node, which the visitor need not hear of.
 const quietFailuresMax = 4;
+// A token that is refused this soon after its renewal is not renewed again.
+const renewalMsMin = 10000;
 
 export function showAgent(name) {
   find("h1").textContent = name || texts.company;
@@ -35,23 +38,28 @@ export class Chat {
   #confirmed = [];
   #troubles = new Set();
   #isOpen = false;
+  #wasOpen = false;
   #isReporting = false;
   #isHeldBack = false;
-  #continuesByEmail = false;
+  #isGone = false;
+  #renewedAt = 0;
   #typingTimer;
   #ringTimer;
 
   // `report` gets the number of unread lines and whether the chat goes on, and `ring` is called for a new reply.
-  constructor(identity, report, ring) {
-    Object.assign(this, { identity, report, ring });
+  // `gone` is called if nothing of the chat may stay on the screen, with true if the visitor has ended it.
+  constructor({ identity, report, ring, gone }) {
+    Object.assign(this, { identity, report, ring, gone });
     startComposer(line => this.#write(line));
+    startEnding(() => this.#end());
     box.addEventListener("input", () => read("chat") || this.#show());
     find("#person").onclick = ({ target }) => this.#askForPerson(target);
     find("#log").onclick = ({ target }) => target.matches(".choices button") && openArticle(target.value);
-    addEventListener("storage", () => { this.#show(); this.#outbox.send(); });
-    document.addEventListener("visibilitychange", () => this.#show());
+    for (const type of ["storage", "pageshow"]) addEventListener(type, () => { this.#show(); this.#outbox.send(); });
+    document.addEventListener("visibilitychange", () => { this.#show(); this.#lookElsewhere(); });
     this.#show();
     this.#outbox.send();
+    if (identity && read("chat")?.key) this.resume();
   }
 
   set isOpen(isOpen) {
@@ -59,6 +67,20 @@ export class Chat {
     this.#isOpen = isOpen;
     scrollToEnd();
     this.#show();
+    if (this.#wasOpen) this.#lookElsewhere();
+    this.#wasOpen = true;
+  }
+
+  #lookElsewhere() {
+    if (this.identity && this.#isVisible && !read("chat")) this.resume();
+  }
+
+  // Asks the cluster for the signed-in user's chat, which may have begun on another device, or here as a guest's.
+  async resume() {
+    const before = read("chat"), found = await post("identity", "", personOf(this.identity, before));
+    if (!this.#isGone && read("chat")?.case === before?.case) takeFound(found);
+    this.#show();
+    return found;
   }
 
   #write(line) {
@@ -75,7 +97,7 @@ export class Chat {
     if (this.#write({ text: button.textContent, files: [] })) focusComposer();
   }
 
-  // The outbox calls the next six.
+  // The outbox calls the next six, and `resume`.
 
   version() { return Math.max(0, ...[...this.#lines.slice(-1), ...this.#confirmed].map(line => line.version)); }
 
@@ -89,6 +111,8 @@ export class Chat {
       return appendNote(texts.welcome);
     }
     this.#confirmed.push(line);
+    // The guest has signed in while their first line was under way.
+    if (!line.chat && this.identity && read("chat")?.key) this.resume();
     setTimeout(() => this.#state && this.#confirmed.includes(line) && this.#stream?.read(), echoMsMax);
   }
 
@@ -108,11 +132,40 @@ export class Chat {
     else complain(result.error, result.email);
   }
 
-  // The token opens the case no more. The next line begins a new chat.
-  ended({ field }) {
-    this.#continuesByEmail = field === "email";
-    for (const key of ["chat", "seen"]) write(key, null);
-    giveBack(this.#outbox.takeBack());
+  // The token opens the case no more. Unless the cluster has only changed its key, the next line begins a new chat.
+  async lost({ token, field }) {
+    const chat = read("chat"), isCurrent = () => read("chat")?.token === token;
+    if (isCurrent() && field === "authorization" && Date.now() - this.#renewedAt > renewalMsMin) {
+      const found = await insist("identity", "", personOf(this.identity, chat));
+      if (isCurrent() && found.token && found.case === chat.case) {
+        this.#renewedAt = Date.now();
+        write("chat", { ...chat, token: found.token, key: found.signedAs ? undefined : chat.key });
+      }
+    }
+    if (isCurrent()) this.#close(chat, field);
+    this.#show();
+  }
+
+  // `reason` is "ended" if the visitor wants the chat forgotten, and "email" if it goes on that way.
+  #close(chat, reason) {
+    write("over", { case: chat.case, reason });
+    const isForgotten = key => reason === "ended" ? key !== "over" : key === "chat" || key === "seen";
+    for (const key of keys("").filter(isForgotten)) write(key, null);
+    if (reason !== "ended") giveBack(this.#outbox.takeBack());
+  }
+
+  // The last lines are sent first, because the visitor takes them for said.
+  async #end() {
+    while (unsent().length && !read("chat")?.suspended && !this.#isGone) await pause(0, 200);
+    const chat = read("chat");
+    if (!chat) return;
+    const result = await insist("end", chat.token);
+    if (result.status === 200) this.#close(chat, "ended");
+    else if (result.status !== 401) complain(result.error);
+    else {
+      await this.lost({ ...result, token: chat.token });
+      if (read("chat")) return this.#end();
+    }
     this.#show();
   }
 
@@ -145,10 +198,7 @@ export class Chat {
     const chat = read("chat"), isSuspended = chat?.case === this.#stream.chat.case && chat.suspended;
     if (isSuspended && event.type === "state") write("chat", { ...chat, suspended: false });
     this.#setTrouble("stream", event.type === "trouble" && event.failures >= quietFailuresMax && !isSuspended);
-    if (event.type === "over") {
-      this.#continuesByEmail = event.field === "email";
-      return chat?.case === this.#stream.chat.case ? this.ended(event) : this.#show();
-    }
+    if (event.type === "over") return this.lost(event);
     if (event.type === "typing") {
       if (event.name) showAgent(event.name);
       return this.#setTyping(true);
@@ -169,6 +219,7 @@ export class Chat {
     } else if (event.type === "state") {
       if (event.hasEnded && !this.#state?.hasEnded) appendNote(event.isMerged ? texts.merged : texts.closed);
       if (this.#state?.isWithAI && !event.isWithAI) this.#startRinging(Date.now());
+      if (event.hasFollowUp && this.identity && !this.#state?.hasFollowUp) this.resume();
       this.#state = event;
     } else return;
     this.#show();
@@ -178,10 +229,18 @@ export class Chat {
 
   // Follows the stored chat, which a first line, a follow-up or another tab may have changed.
   #follow(chat) {
-    if (chat?.case === this.#stream?.chat.case) return;
-    if (this.#stream && !chat) appendNote(this.#continuesByEmail ? texts.overEmail : texts.over);
-    this.#continuesByEmail = false;
+    const former = this.#stream?.chat;
+    if (chat?.case === former?.case) {
+      if (chat?.token !== former?.token) Object.assign(this.#stream, { chat }).read();
+      return;
+    }
     this.#stream?.close();
+    if (former && !chat) {
+      const over = read("over"), reason = over?.case === former.case ? over.reason : "cleared";
+      this.#isGone = reason === "ended" || reason === "cleared";
+      if (this.#isGone) return this.gone(reason === "ended");
+      appendNote(reason === "email" ? texts.overEmail : texts.over);
+    }
     [this.#lines, this.#state] = [[], undefined];
     this.#setTrouble("stream", false);
     showAgent("");
@@ -190,18 +249,22 @@ export class Chat {
 
   #show() {
     const chat = read("chat"), queued = unsent();
-    this.#follow(chat);
+    if (!this.#isGone) this.#follow(chat);
+    if (this.#isGone) return;
     const version = this.#lines.at(-1)?.version ?? 0;
     this.#confirmed = this.#confirmed.filter(line => line.case === chat?.case && line.version > version);
     // The stream may bring a line before its confirmation comes.
     const waiting = [...this.#confirmed, ...queued.filter(line => !this.#echoes(line))];
     showWaiting(waiting);
+    setPending(this, !chat?.suspended && (waiting.length > 0 || Boolean(chat && !this.#state)));
     document.body.classList.toggle("begun", Boolean(chat || queued.length || find("#log").firstChild));
     document.body.classList.toggle("saved", Boolean(chat?.suspended) && !queued.length);
     document.body.classList.toggle("has-chat", Boolean(chat));
     find("#attach").hidden = !this.#state?.actions.includes("comment");
     const replies = this.#lines.filter(line => !line.mine), seen = read("seen");
-    const unseen = replies.filter(line => seen?.case !== chat.case || line.number > seen.number);
+    // The state says what other devices have shown.
+    const seenThrough = Math.max(this.#state?.seenThrough ?? Infinity, seen && seen.case === chat?.case ? seen.number : 0);
+    const unseen = replies.filter(line => line.number > seenThrough);
     this.#showHelp(Boolean(chat), [...this.#lines, ...waiting]);
     if (unseen.length && this.#isVisible) this.#reportSeen(chat, unseen.at(-1).number);
     const isActive = queued.length > 0 || (Boolean(chat) && (!this.#state?.hasEnded || unseen.length > 0));

@@ -11,6 +11,9 @@ let files = [];
 // True if the visitor pressed Send during an upload.
 let sendsAfterUpload = false;
 
+// True for a key that belongs to an input method. Safari ends the composition before it reports the key that did so.
+export const isComposing = event => event.isComposing || event.keyCode === 229;
+
 // Shows an error above the box, with the queue's email address if there is one. An empty text removes it.
 export function complain(text = "", email = "") {
   const link = Object.assign(document.createElement("a"), { href: `mailto:${email}`, target: "_blank", textContent: email });
@@ -70,7 +73,7 @@ export function startComposer(send) {
     post("typing", chat.token);
   };
   box.onkeydown = event => {
-    if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
+    if (event.key !== "Enter" || event.shiftKey || isComposing(event)) return;
     event.preventDefault();
     form.requestSubmit();
   };

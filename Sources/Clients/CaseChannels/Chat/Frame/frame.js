@@ -2,10 +2,11 @@
 import { showCards } from "./cards.js";
 import { Chat, focusComposer, showAgent } from "./chat.js";
 import { inkOn } from "./colour.js";
-import { box } from "./composer.js";
-import { insist } from "./requests.js";
-import { openStorage } from "./storage.js";
-import { appendLine, find, initialOf, texts, writeTime } from "./thread.js";
+import { box, complain, isComposing } from "./composer.js";
+import { openPerson, personOf } from "./person.js";
+import { insist, setPending } from "./requests.js";
+import { carried, read, restart } from "./storage.js";
+import { appendLine, appendNote, find, initialOf, texts, writeTime } from "./thread.js";
 
 // The header says whether anybody is there, so a frame that is older than this is loaded again when it opens.
 const freshMsMax = 60000;
@@ -38,27 +39,58 @@ function report(unread, isActive) {
   if (unread !== news.unread || isActive !== news.isActive) tellSite(news = { unread, isActive });
 }
 
-let chat, user, identity;
-// Starts the chat of the user whom the site's JWT names. With a JWT that the cluster refuses, the visitor is a guest.
-async function identify(given) {
-  identity = given;
-  const { signedAs = "" } = given ? await insist("identity", "", { identity }) : {};
-  if (given !== identity) return;
-  if (chat && signedAs !== user) return location.reload();
-  if (chat) return chat.identity = signedAs && identity;
-  openStorage(texts.widget, user = signedAs);
-  chat = new Chat(signedAs && identity, report, ring);
+// The loader says which person and language the page has. Another of either starts the frame anew.
+const typed = [box, find("#address"), find("#name")], language = new URLSearchParams(location.search).get("lang");
+let chat, user, identity, wasOpen, isLeaving;
+
+function leave(values, lang) {
+  isLeaving = document.body.inert = true;
+  restart(values, lang);
+}
+const typedValues = () => ({ typed: typed.map(field => field.value) });
+
+async function start(forgets) {
+  const asked = identity;
+  user = await openPerson(asked, forgets);
+  if (forgets) tellSite({ forgot: true });
+  if (isLeaving) return;
+  carried.typed?.forEach((value, at) => { typed[at].value = value; });
+  if (carried.hasEnded) appendNote(texts.ended);
+  // Somebody else has cleared this person's storage: they have signed out, or the guest has signed in.
+  const gone = hasEnded => user && !hasEnded ? tellSite({ signsOut: true }) : leave({ hasEnded });
+  chat = new Chat({ identity: user && asked, report, ring, gone });
+  if (asked && !user) complain(texts.signedOut);
+  document.body.classList.add("started");
+  if (identity !== asked) await refresh();
+  setPending("start", false);
 }
 
-let wasOpen;
-function hearSite({ identity: given = "", isOpen, wantsFocus, page }) {
+// The loader replaces the frame for another user, so a signed-in one's new JWT only claims to be theirs again.
+async function refresh() {
+  if (!user) return leave(typedValues());
+  const asked = identity, { signedAs } = await insist("identity", "", personOf(asked));
+  if (asked !== identity) return;
+  if (signedAs !== user) return leave();
+  chat.identity = asked;
+  if (read("chat")?.key) chat.resume();
+}
+
+function hearSite({ identity: given = "", forgets, lang = language, isOpen, wantsFocus, page }) {
+  if (isLeaving) return;
   // The loader's first message asks whether the frame is there.
   if (isOpen === undefined) tellSite({});
-  if (given !== identity) identify(given);
-  if (!chat || isOpen === undefined) return;
-  const isUnused = !document.body.matches(".begun") && !box.value && !find("#address").value;
-  if (isOpen && wasOpen === false && isUnused && navigator.onLine && Date.now() - loadedAt > freshMsMax) return location.reload();
+  if (lang !== language) return leave(chat ? typedValues() : carried, lang);
+  if (given !== identity) {
+    const isFirst = identity === undefined;
+    identity = given;
+    if (isFirst) start(forgets);
+    else if (chat) refresh();
+  }
+  if (!chat) return;
   chat.page = page;
+  if (isOpen === undefined) return;
+  const isUnused = !document.body.matches(".begun") && typed.every(field => !field.value);
+  if (isOpen && wasOpen === false && isUnused && navigator.onLine && Date.now() - loadedAt > freshMsMax) return leave();
   chat.isOpen = wasOpen = isOpen;
   if (wantsFocus) focusComposer();
 }
@@ -66,7 +98,7 @@ function hearSite({ identity: given = "", isOpen, wantsFocus, page }) {
 // The settings show a sample, and send the colour and the greeting as they are typed.
 function preview() {
   document.body.inert = true;
-  document.body.classList.add("begun");
+  document.body.classList.add("begun", "started");
   showCards({ isSigned: true });
   appendLine({ mine: true, text: texts.sampleQuestion, at: loadedAt, files: [] });
   appendLine({ name: "Eva", text: texts.sampleReply, at: loadedAt, files: [] });
@@ -82,10 +114,12 @@ showAgent("");
 find("#greeting .avatar").dataset.initial = initialOf(texts.company);
 for (const time of document.querySelectorAll("header time")) writeTime(time, Date.parse(time.dateTime));
 if (location.search === "?preview") preview();
-else if (parent === window) hearSite({ isOpen: true, wantsFocus: true });
-else {
+else if (parent === window) {
+  identity = "";
+  start().then(() => hearSite({ isOpen: true, wantsFocus: true }));
+} else {
   addEventListener("message", ({ source, data }) => source === parent && hearSite(Object(data)));
   find("#close").hidden = false;
   find("#close").onclick = () => tellSite({ closes: true });
-  addEventListener("keydown", event => event.key === "Escape" && !event.isComposing && tellSite({ closes: true }));
+  addEventListener("keydown", event => event.key === "Escape" && !isComposing(event) && tellSite({ closes: true }));
 }

@@ -14,7 +14,7 @@ export const unsent = () => keys("line ").map(read).filter(Boolean);
 export class Outbox {
   #isSending = false;
 
-  // `owner` has the `identity`, finds old lines, and hears of each outcome.
+  // `owner` has the `identity`, finds its chat and old lines, and hears of each outcome.
   constructor(owner) { this.owner = owner; }
 
   // `line` has `text` and `files`. A first line may have `name`, `address` and `page`.
@@ -51,6 +51,11 @@ export class Outbox {
   }
 
   async #attempt(line) {
+    // A signed-in user may have begun a chat on another device meanwhile.
+    if (!line.triedAt && !read("chat") && this.owner.identity) {
+      if (!(await this.owner.resume()).status) return { status: 0 };
+      if (!(line = read(line.id))) return { status: 200 };
+    }
     // A key holds for one case. So every attempt goes where the first went, also if another tab has begun a case since.
     const isRepeated = Boolean(line.triedAt);
     if (!isRepeated) write(line.id, Object.assign(line, { chat: read("chat"), triedAt: Date.now(), after: this.owner.version() }));
@@ -61,17 +66,21 @@ export class Outbox {
       if (isThere !== false) return { status: isThere ? 200 : 0 };
     }
     const { key, text, name = "", address = "", page = "" } = line, { identity } = this.owner;
+    // Signing in gives a chat another token.
+    const isCurrent = () => Boolean(chat) && chat.case === read("chat")?.case, token = (isCurrent() ? read("chat") : chat)?.token;
     const result = chat
-      ? await post("lines", chat.token, { key, text, files: line.files.map(file => file.token).join(" ") })
+      ? await post("lines", token, { key, text, files: line.files.map(file => file.token).join(" ") })
       : await post("begin", "", { key, text, identity, name, address, page });
     // Another tab has had the outcome first.
     if (!read(line.id)) return { status: 200 };
     if (result.status === 200) {
-      if (result.token) write("chat", { token: result.token, case: result.case, suspended: result.suspended, hasAddress: Boolean(address) });
+      // A guest's key proves later that the chat is theirs.
+      const guests = chat ? chat.key && read("chat")?.key : result.signedAs ? undefined : key;
+      if (result.token) write("chat", { token: result.token, case: result.case, key: guests, suspended: result.suspended, hasAddress: Boolean(address) });
       write(line.id, null);
       this.owner.confirmed({ ...line, version: result.version, case: result.case ?? chat.case });
-    } else if (result.status === 401 && chat?.case === read("chat")?.case) {
-      this.owner.ended(result);
+    } else if (result.status === 401 && isCurrent()) {
+      await this.owner.lost({ ...result, token });
     } else if (result.status && (result.status !== 429 || (!chat && !isRepeated))) {
       // A line that may have arrived keeps its key while a limit holds it back.
       this.owner.refused(result);

@@ -8,13 +8,23 @@ const pauseMsMin = 150, pauseMsMax = 2000;
 // 128 random bits. `crypto.randomUUID` is missing on a site without TLS.
 export const makeKey = () => [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, "0")).join("");
 
+// The frame has settled when `data-pending` is 0: it has started, shows the whole chat, and has nothing under way.
+const pending = new Set(["start"]);
+export function setPending(work, isPending) {
+  pending[isPending ? "add" : "delete"](work);
+  document.documentElement.dataset.pending = pending.size;
+}
+
 export function request(path, token, options) {
-  return fetch(`${base}/${path}`, { credentials: "omit", headers: token ? { Authorization: `Bearer ${token}` } : {}, ...options });
+  // The node's refusals come in the frame's language, which is the page's.
+  const headers = { "Accept-Language": document.documentElement.lang, ...token && { Authorization: `Bearer ${token}` } };
+  return fetch(`${base}/${path}`, { credentials: "omit", headers, ...options });
 }
 
 // Posts fields or a file. Returns the response's JSON with its `status`, which is 0 if the outcome is unknown.
 export async function post(path, token, body = {}) {
-  const isFile = body instanceof Blob;
+  const isFile = body instanceof Blob, work = {};
+  setPending(work, true);
   try {
     const response = await request(path, token, {
       method: "POST", body: isFile ? body : new URLSearchParams(body), signal: isFile ? null : AbortSignal.timeout(responseMsMax),
@@ -25,6 +35,8 @@ export async function post(path, token, body = {}) {
     return { ...result, status: response.status < 500 ? response.status : 0, waitMs };
   } catch {
     return { status: 0 };
+  } finally {
+    setPending(work, false);
   }
 }
 

@@ -3,6 +3,7 @@
 // The site's tabs share one stream, because a browser allows only six connections to a host. The tab with the highest
 // claim reads it and passes the events on. Web Locks would be simpler, but a site without TLS has none.
 import { pause, request } from "./requests.js";
+import { storageName } from "./storage.js";
 
 // The node sends a ping every 15 seconds. A longer silence means that the connection, or the reading tab, is gone.
 const silenceMsMax = 25000;
@@ -22,7 +23,7 @@ export class Stream {
   constructor(chat, take) {
     Object.assign(this, { chat, take });
     try {
-      this.#tabs = new BroadcastChannel(`chat ${chat.case}`);
+      this.#tabs = new BroadcastChannel(storageName() + chat.case);
       this.#tabs.onmessage = ({ data }) => this.#hear(data);
     } catch {
       // A browser that refuses storage refuses this too. Each tab then has a chat of its own.
@@ -98,8 +99,8 @@ export class Stream {
       let waitMs;
       try {
         // A browser's cache makes a request wait, for up to 20 seconds, behind an earlier one for the same address.
-        const response = await request(`events?after=${this.#last}`, this.chat.token, { signal, cache: "no-store" });
-        if (response.status === 401) return this.#share({ type: "over", field: (await response.json()).field });
+        const { token } = this.chat, response = await request(`events?after=${this.#last}`, token, { signal, cache: "no-store" });
+        if (response.status === 401) return this.#share({ type: "over", token, field: (await response.json()).field });
         if (response.status === 429) waitMs = Math.min(silenceMsMax / 2, 1000 * response.headers.get("Retry-After")) || undefined;
         if (response.ok) {
           for await (const event of events(response)) {
