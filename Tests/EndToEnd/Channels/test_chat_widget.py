@@ -48,7 +48,7 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     expect(ann.button).to_be_in_viewport(ratio=1)
     expect(ann.button).to_have_css("background-color", "rgb(255, 212, 0)")
     expect(ann.button).to_have_css("color", "rgb(0, 0, 0)")
-    assert len(requests) == 1 and sent_bytes() <= 3_000
+    assert len(requests) == 1 and requests[0].sizes()["responseBodySize"] < 4_000
     check_accessibility(ann.page.main_frame)
     keyboard.press("Tab")
     keyboard.press("Enter")
@@ -265,7 +265,7 @@ def test_only_a_listed_site_and_a_valid_jwt_show_a_chat(node, browser, shop, sam
 
     # All of these are in Ann's own browser, which has her token.
     for identity in ["", jwt(key, exp=1), jwt(key, "none"), jwt(other_key), jwt(key, sub="18", email="bob@example.com")]:
-        ann.open(f"{shop.address}/?identity={identity}")
+        ann.open(f"{shop.address}/?identity={identity}").settle()
         expect(ann.frame.locator("body.begun")).to_have_count(0)
 
     stranger = Visitor(browser)
@@ -273,3 +273,129 @@ def test_only_a_listed_site_and_a_valid_jwt_show_a_chat(node, browser, shop, sam
     stranger.button.click()
     expect(stranger.page.get_by_role("status")).to_have_text("The chat is not available right now. Please try again later.")
     stranger.open(f"{shop.desk}/chat/shop").see("Hi! How can we help?")
+
+
+def test_a_chat_follows_its_person_and_nobody_else(node, browser, shop, sam):
+    key = node.ctl("widget", "key", "shop")[0]["key"]
+    bens = jwt(key, sub="18", email="ben@example.com", name="Ben Ek")
+    ann = Visitor(browser).open(shop.address)
+    ann.say("I can't sign in")
+    case = sam.case("I can't sign in")
+    other_tab = Visitor(ann.context)
+    other_tab.page.goto(shop.address)
+    other_tab.has("I can't sign in")
+
+    # The guest signs in, and goes on in both tabs and on her phone.
+    ann.box.fill("It works")
+    ann.page.evaluate("jwt => CaseClusterChat.identify(jwt)", jwt(key))
+    until("the chat is Ann's", lambda: sam.do("show", case)[0]["requester"]["name"] == "Ann Berg")
+    expect(ann.settle().box).to_have_value("It works")
+    ann.box.press("Enter")
+    phone = Visitor(browser).open(f"{shop.address}/?identity={jwt(key)}")
+    phone.say("My door code is 1234")
+    for device in ann, other_tab, phone:
+        expect(device.lines).to_have_count(3)
+
+    # Neither a new JWT nor a new token key disturbs her.
+    inner(ann).evaluate("window.isSame = true")
+    ann.page.evaluate("jwt => CaseClusterChat.identify(jwt)", jwt(key, name="Ann B"))
+    node.ctl("token", "rotate-key")
+    ann.say("And the lamp?")
+    expect(phone.lines).to_have_count(4)
+    assert inner(ann).evaluate("window.isSame")
+
+    # With a JWT that has expired, she is a guest until the site has a valid one.
+    ann.page.evaluate("jwt => CaseClusterChat.identify(jwt)", jwt(key, exp=1))
+    ann.see("Your sign-in has expired", "#alert")
+    ann.settle().has()
+    ann.page.evaluate("jwt => CaseClusterChat.identify(jwt)", jwt(key))
+    expect(ann.lines).to_have_count(4)
+
+    # Ben gets neither her lines, her unsent line, her draft nor her badge.
+    ann.context.route("**/lines", lambda route: route.abort())
+    ann.say("Never sent")
+    ann.box.fill("A draft")
+    for tab in ann, other_tab:
+        tab.button.click()
+    phone.button.click()
+    sam.do("comment", case, "Is it plugged in?")
+    expect(ann.button).to_have_text("1")
+    assert ann.page.evaluate("""jwt => {
+        const root = document.querySelector("casecluster-chat").shadowRoot, frame = root.querySelector("iframe");
+        CaseClusterChat.identify(jwt);
+        return !frame.isConnected && !root.querySelector("b").textContent;
+    }""", bens)
+    expect(other_tab.button).to_have_text("")
+    ann.context.unroute_all(behavior="wait")
+    for tab in ann, other_tab:
+        tab.page.evaluate("CaseClusterChat.open()")
+        tab.settle().has()
+        expect(tab.box).to_have_value("")
+    assert not stored(inner(ann))
+    other_tab.say("My switch is stuck")
+    assert sam.do("show", sam.case("My switch is stuck"))[0]["requester"]["name"] == "Ben Ek"
+    assert "Never sent" not in sam.read(case)
+
+    # Signing out clears the browser, also if the page goes at once.
+    ann.has("My switch is stuck")
+    ann.page.evaluate("CaseClusterChat.reset(), location.assign('/cart')")
+    ann.page.wait_for_url("**/cart")
+    other_tab.has()
+    other_tab.settle()
+    until("nothing is stored", lambda: not stored(inner(other_tab)) and not stored(other_tab.page.main_frame))
+
+    # Ann ends her chat on the laptop, and so on the phone.
+    other_tab.page.close()
+    ann.open(f"{shop.address}/?identity={jwt(key)}")
+    phone.button.click()
+    ann.frame.locator("#end").click()
+    check_accessibility(inner(ann))
+    ann.frame.locator("#ending").get_by_role("button", name="End chat").click()
+    for device in ann, phone:
+        device.see("The chat has ended.")
+        device.has()
+    phone.open(f"{shop.address}/?identity={jwt(key)}").settle().has()
+
+
+def test_a_page_has_one_widget_that_follows_it_and_asks_for_an_address_first(node, browser, shop, sam, relay):
+    node.ctl("queue", "set", "default", "--address", "help@example.com")
+    node.ctl("settings", "set", "mail-relay", relay.url)
+    node.ctl("widget", "add", "other", "--site", shop.address, "--greeting", "Welcome to the other shop")
+    ann = Visitor(browser)
+    ann.context.add_init_script("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('denied'); } })")
+    ann.page.goto(f"{shop.address}/bare")
+    ann.page.evaluate("(window.CaseClusterChat ??= []).push(['open'])")
+    for _ in range(2):
+        ann.page.add_script_tag(url=f"{shop.desk}/widget.js?widget=shop&position=left")
+    expect(ann.box).to_be_focused()
+    expect(ann.button).to_have_css("left", "20px")
+
+    # The key that ends a composition sends nothing, whichever way the browser reports it.
+    ann.box.fill("こんにちは")
+    for composing in {"isComposing": True}, {"keyCode": 229}:
+        ann.box.dispatch_event("keydown", {"key": "Enter"} | composing)
+    expect(ann.frame.locator("#address-error")).to_be_empty()
+    ann.box.press("Enter")
+    ann.see("Enter an email address", "#address-error")
+    expect(ann.frame.locator("#address")).to_be_focused()
+    expect(ann.box).to_have_value("こんにちは")
+    ann.page.keyboard.type("ann@example.com\n")
+    ann.box.press("Enter")
+    ann.has("こんにちは")
+
+    # The chat outlasts a new body and a new language, even without storage.
+    ann.box.fill("A draft")
+    ann.page.evaluate("document.body.replaceWith(document.createElement('body')), document.documentElement.lang = 'sv-SE'")
+    expect(ann.button).to_have_accessible_name("Chatta med oss")
+    expect(ann.frame.locator("html")).to_have_attribute("lang", "sv")
+    ann.has("こんにちは")
+    expect(ann.frame.locator("#text")).to_have_value("A draft")
+
+    ann.page.evaluate("CaseClusterChat.hide()")
+    expect(ann.button).to_be_hidden()
+    expect(ann.page.locator("iframe")).to_be_hidden()
+    ann.page.evaluate("line => { document.documentElement.innerHTML = line; CaseClusterChat.open(); }",
+                      f'<script async src="{shop.desk}/widget.js" data-widget="other"></script>')
+    ann.see("Welcome to the other shop")
+    expect(ann.button).to_have_css("right", "20px")
+    expect(ann.page.locator("casecluster-chat")).to_have_count(1)

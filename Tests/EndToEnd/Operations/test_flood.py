@@ -80,6 +80,7 @@ def attacks(browser, token, link, case, chat):
         "history": lambda: browser.send("Cases/History", token, caseId=case),
         "form": lambda: browser.form(noise(250_000)),
         "new chat": lambda: browser.send("Visitors/Begin", None, widget="shop", key=os.urandom(16).hex(), text=noise(4_000)),
+        "find a chat": lambda: browser.send("Visitors/Resume", None, widget="shop", guestCase=case, key=os.urandom(16).hex()),
         "line": lambda: browser.send("Visitors/Send", chat, text=noise(4_000)),
         "new link": lambda: browser.send(
             "Access/RequestLink", None, email=f"{os.urandom(20).hex()}@evil.example", forCustomer=True),

@@ -33,7 +33,8 @@ def jwt(key, algorithm="HS256", **claims):
 
 
 class Shop:
-    """Serves every path as a page with the widget "shop". `?identity=` signs a user in, and `/hostile` has styles that hide everything."""
+    """Serves every path as a page with the widget "shop". `?identity=` signs a user in, `/hostile` has styles that hide everything,
+    and `/bare` has neither the line nor a policy."""
 
     def __init__(self, desk_port):
         desk = self.desk = f"http://desk.test:{desk_port}"
@@ -47,6 +48,10 @@ class Shop:
                     f'<link rel="stylesheet" href="/{"hostile" if url.path == "/hostile" else "plain"}.css"><main><h1>Lamps</h1></main>'
                     f'<script async src="{desk}/widget.js" data-widget="shop"{identity}></script>')
                 self.send_response(200)
+                if url.path == "/bare":
+                    self.send_header("Content-Type", "text/html")
+                    self.end_headers()
+                    return self.wfile.write(b'<!doctype html><html lang="en"><title>Shop</title><main><h1>Lamps</h1></main>')
                 self.send_header("Content-Type", "text/css" if url.path.endswith(".css") else "text/html")
                 self.send_header("Content-Security-Policy", f"default-src 'none'; style-src 'self'; script-src {desk}; frame-src {desk}; "
                                                             "require-trusted-types-for 'script'; trusted-types 'none'")
@@ -85,6 +90,10 @@ class Visitor:
         self.page.goto(address)
         self.button.click()
         expect(self.box).to_be_visible()
+        return self
+
+    def settle(self):
+        expect(self.frame.locator("html")).to_have_attribute("data-pending", "0")
         return self
 
     def say(self, *texts):

@@ -49,7 +49,7 @@ struct ChatFrame: Component {
                 "Nobody is here right now. Enter your email address, so that we can reply."
             ),
             "signed-out": t("Your sign-in has expired. Reload the page, or chat as a guest."),
-            "ended": t("You have ended the chat."),
+            "ended": t("The chat has ended."),
             "will-email": t("Replies that you miss here go to \("{}")."),
             "what-is-wrong": t("Sorry about that. What is still wrong?"),
             "thanks": t("Thank you for your rating."),

@@ -2,7 +2,7 @@
 //
 // The site may have any styles and a strict Content Security Policy, so the button lives in a shadow root, its style
 // sheet is constructed, and no markup is parsed. The node declares `given`, and removes comments and indentation.
-const api = window.CaseClusterChat ??= [], own = document.currentScript;
+const api = globalThis.CaseClusterChat ??= [], own = document.currentScript;
 const phone = "(max-width:480px),(max-height:480px)", lines = 'script[src*="/widget.js"]';
 
 function add(parent, tag, attributes = {}, space = "1999/xhtml") {

@@ -45,6 +45,7 @@ let chat, user, identity, wasOpen, isLeaving;
 
 function leave(values, lang) {
   isLeaving = document.body.inert = true;
+  setPending("leaving", true);
   restart(values, lang);
 }
 const typedValues = () => ({ typed: typed.map(field => field.value) });
