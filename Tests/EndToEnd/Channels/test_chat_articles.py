@@ -66,8 +66,8 @@ def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browse
         assert sam.do("show", case)[0]["status"] == "closed"
 
         # The button's own words must be understood in each language.
-        eva = Visitor(browser, locale="sv-SE")
-        eva.page.goto(shop.address)
+        eva = Visitor(browser)
+        eva.page.goto(f"{shop.address}/sv")
         eva.button.click()
         eva.frame.locator("#text").fill("How do I change the bulb?")
         eva.frame.locator("#text").press("Enter")

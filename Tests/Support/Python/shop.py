@@ -34,7 +34,7 @@ def jwt(key, algorithm="HS256", **claims):
 
 class Shop:
     """Serves every path as a page with the widget "shop". `?identity=` signs a user in, `/hostile` has styles that hide everything,
-    and `/bare` has neither the line nor a policy."""
+    `/sv` is in Swedish, and `/bare` has neither the line nor a policy."""
 
     def __init__(self, desk_port):
         desk = self.desk = f"http://desk.test:{desk_port}"
@@ -44,7 +44,7 @@ class Shop:
                 url = urllib.parse.urlsplit(self.path)
                 identity = "".join(f' data-identity="{value}"' for value in urllib.parse.parse_qs(url.query).get("identity", []))
                 text = {"/plain.css": PLAIN, "/hostile.css": HOSTILE}.get(url.path) or (
-                    '<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Shop</title>'
+                    f'<!doctype html><html lang="{"sv" if url.path == "/sv" else "en"}"><meta name="viewport" content="width=device-width"><title>Shop</title>'
                     f'<link rel="stylesheet" href="/{"hostile" if url.path == "/hostile" else "plain"}.css"><main><h1>Lamps</h1></main>'
                     f'<script async src="{desk}/widget.js" data-widget="shop"{identity}></script>')
                 self.send_response(200)
