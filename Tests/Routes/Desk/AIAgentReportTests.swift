@@ -75,11 +75,14 @@ import Testing
             let suggested = try require(desk.find("[data-aid]")["data-suggested"])
             try await desk.visit("/suggestions/\(rejected)/articles/invoice")
             let insert = try desk.find("[data-use]")
-            let (text, use) = try (require(insert["data-insert"]), require(insert["data-use"]))
+            let (text, use) = try (require(insert["data-html"]), require(insert["data-use"]))
             check(text, has: "see the leaflet")
             try await desk.visit("/desk/all/\(rejected)")
             desk.see("Articles offered: Your invoice", in: "#log .handover")
-            try await desk.press("Send", ["text": text, "article": "\(use) \(suggested)"])
+            try await desk.press(
+                "Send",
+                ["text": "See the leaflet.", "article": "\(use) \(suggested)"]
+            )
             check(try await questions(), is: [[server, fixed]])
 
             try await desk.visit("/ai-agent")

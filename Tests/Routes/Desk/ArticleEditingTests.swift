@@ -22,7 +22,7 @@ import Testing
                 "comment"
             )[0]
             try await eva.visit("/new-article?case=\(id)&entry=\(reply["number"])")
-            eva.see("fuse", in: ".preview strong")
+            check(try require(eva.find("rich-text")["data-html"]), has: "<strong>fuse</strong>")
             check(try eva.field("questions").value, is: "Why is it red? Kim")
             try await eva.press(
                 "Save",
@@ -32,7 +32,7 @@ import Testing
                 ]
             )
             eva.see("This field is required.", in: "#field-title-error")
-            eva.see("Call", in: ".preview li")
+            check(try require(eva.find("rich-text")["data-html"]), has: "Call &lt;b&gt;us")
             try await eva.press("Save", ["title": "The lamp is red"])
             eva.see("Why is it red?", in: ".questions")
             check(try eva.named("Public", "button").isDisabled)

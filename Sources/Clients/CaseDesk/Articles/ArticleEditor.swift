@@ -6,8 +6,6 @@ import WebPages
 ///
 /// The editor has no switches: a supervisor approves a text as its readers get it, on `ArticlePage`.
 struct ArticleEditor {
-    static let previewPath = "/article-preview"
-
     let frame: ArticleFrame
     let form: Form
     /// Nil for a new article.
@@ -31,10 +29,8 @@ struct ArticleEditor {
         let text = form.field(
             "text",
             t("Text"),
-            .paragraphs,
-            hint: t(
-                "Markdown: **bold**, - list, ## heading, [link](https://example.com). At most \(Article.textBytesMax >> 10) kB."
-            )
+            .richText(RichText(hasHeadings: true)),
+            hint: t("At most \(Article.textBytesMax >> 10) kB.")
         )
         let questions = form.field(
             "questions",
@@ -54,9 +50,7 @@ struct ArticleEditor {
             """
             \(Frame.hidden("version", form["version"]))\
             \(form.field("title", t("Title"), isRequired: true, attributes: #"autocomplete="off" \#(focus)"#))\
-            <div class="writing">\(text)<section class="preview" data-preview="\(Self.previewPath)" aria-label="\(t("Preview"))">\
-            <h2>\(t("Preview"))</h2>\(ArticlePage.body(String(form["text"].prefix(Article.textBytesMax)), "", t))</section></div>\
-            \(questions)\(form.field("language", t("Language"), .select([("", t("Not known"))] + languages)))\(live)
+            \(text)\(questions)\(form.field("language", t("Language"), .select([("", t("Not known"))] + languages)))\(live)
             """
         )
     }

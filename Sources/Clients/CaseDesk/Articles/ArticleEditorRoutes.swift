@@ -52,11 +52,6 @@ extension DeskRoutes {
                 .question
         }
         articleForm(router, "articles/:name/question", addQuestion)
-        form(router, RouterPath(ArticleEditor.previewPath)) { session, _, _, form in
-            guard session.writesArticles else { throw HTTPError(.forbidden) }
-            let text = form["text"].utf8.prefix(Article.textBytesMax)
-            return html(ArticlePage.body(String(decoding: text, as: UTF8.self), "", session.t))
-        }
     }
 
     private func articleForm(

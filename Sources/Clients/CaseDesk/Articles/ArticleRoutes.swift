@@ -4,7 +4,7 @@ import WebPages
 
 extension Area {
     /// The knowledge base, as staff read and write it.
-    static let articles = Area(loads: ["Articles"], routes: DeskRoutes.addArticles)
+    static let articles = Area(loads: ["Editor", "Articles"], routes: DeskRoutes.addArticles)
 }
 
 extension DeskRoutes {

@@ -65,7 +65,7 @@ struct BulkPage {
         return """
             <p>\(t("Each case gets this reply in its own thread, with its Cc recipients. This can't be undone."))</p>\
             <figure><figcaption class="soft">\(first.map { t("As \(t.markedCustomer(of: $0)) gets it") } ?? t("Preview"))</figcaption>\
-            <blockquote translate="no">\(filled)</blockquote></figure>\(warning)
+            <blockquote class="formatted" translate="no">\(HTML(stringLiteral: RichText().markup(of: filled)))</blockquote></figure>\(warning)
             """
     }
 
@@ -108,7 +108,12 @@ struct BulkPage {
             return macros.isEmpty
                 ? "<p>\(none)</p>" : select("saved", t("Macro"), macros.map { ($0.name, $0.name) })
         case .note:
-            return field("text", t("Internal note"), .paragraphs, hint: t("Only staff see it."))
+            return field(
+                "text",
+                t("Internal note"),
+                .richText(RichText()),
+                hint: t("Only staff see it.")
+            )
         case .close:
             let hint = t("Only staff see them. A closed case can't be reopened.")
             return field("text", t("Close notes"), .paragraphs, hint: hint)
@@ -139,7 +144,9 @@ struct BulkPage {
     private var reply: HTML {
         let saved = choices.replies.filter { $0.steps.isEmpty }
         // The script copies the chosen text into the field. Without it, the server does.
-        let texts = saved.map { #"<span hidden data-saved-text="\#($0.text)"></span>"# as HTML }
+        let texts = saved.map {
+            #"<span hidden data-saved-text \#(RichText.attribute(for: $0.text))></span>"# as HTML
+        }
         let list = select("saved", t("Saved reply"), saved.map { ($0.name, $0.name) })
         let hint = t(
             "\("{customer}") becomes the customer's name, \("{first_name}") their first name, \("{agent}") the agent's name, and \("{number}") the case number."
@@ -150,7 +157,7 @@ struct BulkPage {
             (CaseStatus.resolved.label, t("Resolve")),
         ]
         return """
-            \(field("text", t("Message"), .paragraphs, hint: hint))\(saved.isEmpty ? nil : list)\(texts)\
+            \(field("text", t("Message"), .richText(RichText()), hint: hint))\(saved.isEmpty ? nil : list)\(texts)\
             \(field("status", t("After sending"), .select(statuses)))
             """
     }

@@ -4,7 +4,7 @@ import WebPages
 
 extension Area {
     /// One action on the selected cases of a list.
-    static let bulk = Area(loads: ["Bulk"], routes: DeskRoutes.addBulk)
+    static let bulk = Area(loads: ["Editor", "Bulk"], routes: DeskRoutes.addBulk)
 }
 
 // The field `step` names what a form asks for: nothing for the action's fields, `ask` for the

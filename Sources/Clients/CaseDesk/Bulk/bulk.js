@@ -133,16 +133,15 @@ document.addEventListener("click", event => {
 
 // The dialog is modal, so keys.js leaves its keys alone.
 document.addEventListener("keydown", ({ key, ctrlKey, metaKey, repeat, target }) => {
-  const form = key === "Enter" && (ctrlKey || metaKey) && !repeat && target.matches("dialog.bulk textarea") && target.form;
+  const form = key === "Enter" && (ctrlKey || metaKey) && !repeat && target.matches("dialog.bulk :is(textarea, [contenteditable])") && target.form;
   if (form) form.requestSubmit(form.querySelector("button.primary"));
 });
 
 document.addEventListener("change", ({ target }) => {
   const saved = target.id === "bulk-saved" && target.form.querySelectorAll("[data-saved-text]")[target.selectedIndex - 1];
   if (!saved) return;
-  const { text } = target.form.elements;
-  text.setRangeText(saved.dataset.savedText, text.selectionStart, text.selectionEnd, "end");
-  text.dispatchEvent(new Event("input", { bubbles: true }));
+  target.form.querySelector("rich-text").insert(saved.dataset.html);
+  target.focus();
 });
 
 addEventListener("beforeunload", event => { if (isRunning) event.preventDefault(); });

@@ -2,6 +2,7 @@
 // `Completion` and `MentionRoutes`.
 //
 // No customer is chosen until the user goes to it, so Enter and Tab never replace a typed address with a similar one.
+import { command, selectBack } from "../Editor/caret.js";
 import { fetchWhole } from "../Frame/pending.js";
 
 const waitMilliseconds = 150, lettersMin = 2, lettersMax = 80;
@@ -10,11 +11,13 @@ let timer, asking;
 const list = () => document.querySelector("#known");
 // A list of addresses completes its last one.
 const startOf = field => field.dataset.complete === "list" ? field.value.search(/[^,;]*$/) : 0;
-const isComposer = field => field.matches?.("#composer textarea");
+const isComposer = field => field.matches?.("#composer rich-text > :is(textarea, [role=textbox])");
+// An editor's `input` events come from its textarea, but the user is in its area.
+const shownFor = field => isComposer(field) ? field.parentElement.area : field;
 const completes = field => field.dataset?.complete || isComposer(field);
 // Returns the letters between an @ and the cursor of a note. As on the server, an email address has none.
 const mentionIn = field => field.form.elements.kind.value !== "note" ? undefined
-  : /(?:^|[\s([{<"',;:*“‘])@([\p{L}\d_.+-]*)$/u.exec(field.value.slice(0, field.selectionEnd).slice(-lettersMax))?.[1];
+  : /(?:^|[\s([{<"',;:*“‘])@([\p{L}\d_.+-]*)$/u.exec(field.parentElement.typed.slice(-lettersMax))?.[1];
 
 // Returns the address of the options for what the user has typed, if there can be any.
 function sourceOf(field) {
@@ -58,8 +61,8 @@ function mention(field, text) {
   close();
   // The cursor may have moved away.
   if (typed === undefined) return;
-  field.setRangeText(text, field.selectionEnd - typed.length - 1, field.selectionEnd, "end");
-  field.dispatchEvent(new Event("input", { bubbles: true }));
+  selectBack(field, typed.length + 1);
+  command("insertText", text);
 }
 
 // Puts a known customer in place of a case's. A caller who gets an address keeps the number that they called from.
@@ -84,7 +87,8 @@ function choose(field, { dataset }) {
   close();
 }
 
-document.addEventListener("input", ({ target }) => {
+document.addEventListener("input", event => {
+  const target = shownFor(event.target);
   if (!completes(target)) return;
   if (isComposer(target) && !sourceOf(target)) return close();
   clearTimeout(timer);
@@ -97,13 +101,13 @@ document.addEventListener("input", ({ target }) => {
   if (next) select(target, next);
   timer = setTimeout(ask, waitMilliseconds, target);
 });
-document.addEventListener("focusout", ({ target }) => completes(target) && close());
+document.addEventListener("focusout", ({ target, relatedTarget }) => completes(target) && !target.closest("rich-text")?.contains(relatedTarget) && close());
 document.addEventListener("mousedown", event => event.target.closest("#known") && event.preventDefault());
 document.addEventListener("click", ({ target }) => target.closest("#known li") && choose(list().previousSibling, target.closest("li")));
 
 // This comes before the composer's and the page's own keys.
 addEventListener("keydown", event => {
-  if (!list() || event.isComposing) return;
+  if (!list()) return;
   const { key, target } = event, all = [...list().children], now = all.findIndex(option => option.ariaSelected);
   if (key === "Escape") close();
   else if (key === "ArrowDown") select(target, all[(now + 1) % all.length]);

@@ -9,6 +9,8 @@ struct Field: Component {
         /// never sent back.
         case line(String)
         case paragraphs
+        /// Its value is Markdown.
+        case richText(RichText)
         case select([Option])
         /// Its value is "on" or empty.
         case checkbox
@@ -42,9 +44,8 @@ struct Field: Component {
         case .line(let type):
             control =
                 #"<input type="\#(type)" \#(shared) value="\#(type == "password" ? "" : value)">"#
-        case .paragraphs:
-            // Browsers drop the first line break of a textarea.
-            control = "<textarea \(shared)>\n\(value)</textarea>"
+        case .paragraphs: control = textarea
+        case .richText(let editor): control = editor.html(around: textarea, with: value, form.t)
         case .select(let options):
             let options = options.map { option -> HTML in
                 #"<option value="\#(option.value)"\#(option.value == value ? " selected" : "")>\#(option.label)</option>"#
@@ -73,6 +74,9 @@ struct Field: Component {
         return
             #"<div class="field"><label for="\#(controlID)"\#(look)>\#(label)</label>\#(row)\#(notes)</div>"#
     }
+
+    /// Browsers drop the first line break of a textarea.
+    private var textarea: HTML { "<textarea \(shared)>\n\(form.values[name])</textarea>" }
 
     /// The attributes that every control has. The first field with an error gets the focus.
     private var shared: HTML {

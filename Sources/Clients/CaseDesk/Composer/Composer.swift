@@ -30,7 +30,7 @@ struct Composer: Component {
         let text = form.field(
             "text",
             t("Message"),
-            .paragraphs,
+            .richText(EditingTools.editor),
             attributes: #"placeholder="\#(prompt)""#
         )
         let reply = mayReply ? tab("reply", t("Reply"), "R", isChosen: !isNote) : nil
@@ -48,10 +48,10 @@ struct Composer: Component {
             <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
             \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(mayReply ? MacroField(t: t, replies: opened.replies).html : nil)\(tools.panels)
-            <footer><span id="ways" data-customer="\(greeting.name)" data-first-name="\(greeting.firstName)" \
+            <footer><div id="ways" data-customer="\(greeting.name)" data-first-name="\(greeting.firstName)" \
             data-number="\(record.number.digits)" data-reply="\(toCustomer)" data-note="\(toTeam)" \
             data-news="\(t("A new message has arrived while you were writing."))">\(mayReply ? sendButtons : nil)\
-            <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></span>\
+            <button class="primary as-note" name="step" value="note" title="\(t("Add note")) (Ctrl Enter)">\(t("Add note"))</button></div>\
             \(tools.buttons)</footer></form>
             """
     }
@@ -100,43 +100,49 @@ struct Composer: Component {
 
     // MARK: Sending
 
+    /// One button that sends, and beside it a menu with the other ways to send.
     private var sendButtons: HTML {
-        func button(_ step: ReplyForm.Step, _ label: String, _ attributes: HTML) -> HTML {
+        func button(_ step: ReplyForm.Step, _ label: HTML, _ attributes: HTML) -> HTML {
             #"<button name="step" value="\#(step.rawValue)" \#(attributes)>\#(label)</button>"#
         }
         let pends = content.allQueues.first { $0.name == record.queue }?.commentPends ?? true
         let isTurn = [.new, .escalated, .assigned, .open].contains(record.status)
         let hint = pends && isTurn ? t("Send, and set the case to Pending") : t("Send")
         let title = isInWidget ? "\(t("Send")) (Enter)" : "\(hint) (Ctrl Enter)"
-        var buttons = [
-            button(
-                .send,
-                t("Send"),
-                #"class="primary as-reply" data-key="Ctrl Enter" title="\#(title)""#
-            )
-        ]
+        let send = button(
+            .send,
+            "\(t("Send"))",
+            #"class="primary" data-key="Ctrl Enter" title="\#(title)""#
+        )
+        var others: [HTML] = []
         if record.actions.contains("propose-solution") {
             let label = t("Send and resolve")
             let attributes: HTML = """
-                class="as-reply" data-key="Ctrl Shift Enter" title="\(label) (Ctrl Shift Enter)" data-next \
+                data-key="Ctrl Shift Enter" data-next \
                 data-advice="\(t("To resolve this case, send your reply with “\(label)”."))"
                 """
-            buttons.append(button(.resolve, label, attributes))
+            let key: HTML = #"<kbd aria-hidden="true">Ctrl Shift Enter</kbd>"#
+            others.append(button(.resolve, "\(Icon.solved.html())\(label)\(key)", attributes))
         }
-        guard !isInWidget else { return "\(buttons)\(chat)" }
-        buttons.append(SendLater(form: form, record: record, pends: pends && isTurn).html)
-        let other: HTML = #"class="bare as-reply" data-command"#
-        if pends, isTurn {
-            buttons.append(button(.keepOpen, t("Send and keep open"), other))
-        } else if !pends, record.actions.contains("request-info") {
-            buttons.append(button(.wait, t("Send and wait"), other))
+        if !isInWidget {
+            if pends, isTurn {
+                let label: HTML = "\(Icon.open.html())\(t("Send and keep open"))"
+                others.append(button(.keepOpen, label, "data-command"))
+            } else if !pends, record.actions.contains("request-info") {
+                let label: HTML = "\(Icon.waiting.html())\(t("Send and wait"))"
+                others.append(button(.wait, label, "data-command"))
+            }
+            let later = SendLater(form: form, record: record, pends: pends && isTurn)
+            if later.isOffered { others.append(later.html) }
         }
+        let menu = Menu(label: t("More ways to send"), icon: .down, items: others)
         let delay = SendDelay(
             t: t,
             sent: t("Sent to \(customer)"),
             refused: t("Not sent to \(customer)")
         )
-        return "\(buttons)\(isHandedInChat ? nil : delay.html)"
+        let timing: HTML = isInWidget ? chat : isHandedInChat ? .nothing : delay.html
+        return #"<div class="send as-reply">\#(send)\#(menu.html)</div>\#(timing)"#
     }
 
     /// True if a reply is a line in the visitor's widget.
@@ -163,8 +169,8 @@ struct Composer: Component {
         return """
             <div id="suggestion"><header>\(Icon.program.html())<b translate="no">\(content.name(of: draft.by))</b>
             <small class="cut">\(t("Suggested reply")) \(Frame.time(draft.atMs))</small>
-            <button type="button" class="push" data-text="\(draft.text)">\(t("Insert"))</button></header>
-            <p tabindex="0" translate="no">\(draft.text)</p></div>
+            <button type="button" class="push" \(RichText.attribute(for: draft.text))>\(t("Insert"))</button></header>
+            <div class="formatted" tabindex="0" translate="no">\(HTML(stringLiteral: RichText().markup(of: draft.text)))</div></div>
             """
     }
 }

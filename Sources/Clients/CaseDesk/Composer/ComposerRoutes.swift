@@ -7,7 +7,7 @@ import WebPages
 extension Area {
     /// Writing: replies, internal notes and new cases.
     static let composer = Area(
-        loads: ["Conversation", "Completion", "Composer"],
+        loads: ["Conversation", "Editor", "Completion", "Composer"],
         routes: DeskRoutes.addComposer
     )
 }
@@ -23,14 +23,6 @@ extension DeskRoutes {
             let caseID = try CaseID(checking: context.parameters.require("case"))
             try await client.cases.typing(in: caseID, options: .init(token: session.token))
             return Response(status: .noContent)
-        }
-        form(router, "preview") { session, _, _, values in
-            guard session.me.role != .requester else { throw HTTPError(.forbidden) }
-            guard values["text"].utf8.count <= CaseLimits.textBytesMax else {
-                throw HTTPError(.contentTooLarge)
-            }
-            // The renderer escapes the text. Without formatting, there is nothing to preview.
-            return html(HTML(stringLiteral: ReplyFormat.html(values["text"]) ?? ""))
         }
         form(router, "greeting") { _, _, _, values in
             let greeting = Greeting(values["name"])

@@ -2,9 +2,12 @@ import CaseClient
 import Translations
 import WebPages
 
-/// The tools of a form with the class `editor`: attachments, saved replies, formatting and the
-/// preview. `editor.js` and `files.js` make them work, so they are hidden without scripts.
+/// The tools of a form with the class `editor`: formatting, attachments and saved replies. Scripts
+/// make them work, so they are hidden without scripts.
 struct EditingTools {
+    /// The kind of the form's text. Its toolbar stands among `buttons`.
+    static let editor = RichText(hasImages: true, hasToolbar: false)
+
     let t: Language
     let replies: [SavedReply]
     /// The name for `{agent}` in saved replies. The script fills in the customer's `Greeting`, which
@@ -19,12 +22,11 @@ struct EditingTools {
         let options = replies.enumerated().filter { $1.steps.isEmpty || queues != nil }.map {
             index,
             reply -> HTML in
-            let text = reply.text.replacing("{agent}", with: agent)
             let steps = reply.steps.all.map {
                 MacroField.token($0, t.label(of: $0, among: queues ?? []))
             }
             return """
-                <li role="option" id="saved-\(index)" data-text="\(text)" data-steps="\(steps.joined(separator: " "))" translate="no"><b>\(reply.name)</b></li>
+                <li role="option" id="saved-\(index)" \(RichText.attribute(for: reply.text)) data-steps="\(steps.joined(separator: " "))" translate="no"><b>\(reply.name)</b></li>
                 """
         }
         let list: HTML =
@@ -32,30 +34,18 @@ struct EditingTools {
             ? #"<p class="soft">\#(t("There are no saved replies yet. A supervisor adds them in Settings."))</p>"#
             : #"<ul role="listbox" id="saved-list" aria-label="\#(t("Saved replies"))">\#(options)</ul>"#
         return """
-            <div id="saved" hidden>\(list)</div>\
-            <div id="preview" class="as-reply" role="group" aria-label="\(t("Preview"))" tabindex="0" hidden>\
-            <small>\(t("Preview"))</small><div translate="no"></div></div>\
+            <div id="saved" data-agent="\(agent)" hidden>\(list)</div>\
             <div class="attach" data-remove="\(t("Remove \("{}")"))" data-limit="\(t("At most 20 files, of 25 MB in all."))"><span></span></div>
             """
     }
 
     var buttons: HTML {
-        func button(_ icon: Icon, _ label: String, _ key: String, _ attributes: HTML) -> HTML {
-            let title = key.isEmpty ? label : "\(label) (\(key))"
-            return """
-                <button type="button" aria-label="\(label)" title="\(title)" \(attributes)>\(icon.html())</button>
-                """
-        }
-        func mark(_ pattern: String) -> HTML {
-            #"class="icon bare as-reply" data-mark="\#(pattern)""#
-        }
-        let attach = t("Attach files")
+        let (attach, saved) = (t("Attach files"), t("Saved replies"))
         return """
-            <span class="tools"><label class="button icon bare" title="\(attach)" data-command="\(attach)">\(Icon.clip.html())\
-            <input class="unseen" type="file" multiple aria-label="\(attach)"></label>\
-            \(button(.texts, t("Saved replies"), "/", #"class="icon bare" data-saved data-command"#))\
-            \(button(.bold, t("Bold"), "Ctrl B", mark("**|**")))\(button(.list, t("List"), "", mark("- |")))\
-            \(button(.link, t("Link"), "", mark("[|](https://)")))</span>\
+            <span class="tools">\(Self.editor.toolbar(t))<label class="button icon bare" title="\(attach)" data-command="\(attach)">\
+            \(Icon.clip.html())<input class="unseen" type="file" multiple aria-label="\(attach)"></label>\
+            <button type="button" class="icon bare" aria-label="\(saved)" title="\(saved) (/)" data-saved data-command>\
+            \(Icon.texts.html())</button></span>\
             <small id="draft" class="unseen" hidden>\(t("Draft saved"))</small>
             """
     }

@@ -39,7 +39,7 @@ struct NewCasePage: Component {
         let text = form.field(
             "text",
             t("Message"),
-            .paragraphs,
+            .richText(EditingTools.editor),
             attributes: #"placeholder="\#(prompt)""#
         )
         let delay = SendDelay(t: t, sent: t("Email sent"), refused: t("Email not sent"))

@@ -4,7 +4,7 @@ import Foundation
 import Translations
 import WebPages
 
-/// The composer's menu "Send later". Its buttons submit the composer, with the time in their value.
+/// "Send later" in the composer's menu. Its buttons submit the composer, with the time in their value.
 struct SendLater: Component {
     private enum Choice: String, CaseIterable {
         case hour = "later-hour"
@@ -21,9 +21,11 @@ struct SendLater: Component {
 
     private var t: Language { form.t }
 
+    var isOffered: Bool {
+        record.actions.contains("schedule-reply") && record.scheduledReply?.isDraft != false
+    }
+
     var html: HTML {
-        guard record.actions.contains("schedule-reply"), record.scheduledReply?.isDraft != false
-        else { return .nothing }
         let hour = ParkTime.morningHour
         let presets = [
             (Choice.hour, t("In 1 hour")), (.tomorrow, t("Tomorrow at \(hour):00")),
@@ -42,8 +44,8 @@ struct SendLater: Component {
         if form["time"].isEmpty { form.values["time"] = ParkTime.morning }
         let label = t("Send later")
         return """
-            <details class="move later as-reply no-steps"><summary data-command="\(label)" data-key="Alt Enter" title="\(label) (Alt Enter)">\
-            \(Icon.clock.html())\(label)</summary><div>\(form.field("then", t("After sending"), .select(statuses)))\
+            <details class="move later no-steps"><summary data-command="\(label)" data-key="Alt Enter">\
+            \(Icon.clock.html())\(label)<kbd aria-hidden="true">Alt Enter</kbd></summary><div>\(form.field("then", t("After sending"), .select(statuses)))\
             <div class="choices">\(presets)</div><div class="when">\(form.field("until", t("Another day"), .line("date")))\
             \(form.field("time", t("Time"), .line("time")))</div><small class="without-script">\(t("Times are in UTC."))</small>\
             \(Frame.hidden("zone", ""))<button name="step" value="\(Choice.typed.rawValue)">\(t("Schedule", context: "verb"))</button>\

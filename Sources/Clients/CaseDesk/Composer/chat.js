@@ -7,13 +7,15 @@ import { fetchWhole } from "../Frame/pending.js";
 // The sender of a typing hint repeats it, and its receiver shows it a little longer.
 const hintMilliseconds = 3000, typingMilliseconds = 5000;
 
-const isLine = field => chatOf(document) && field === composer().elements.text && field.form.elements.kind.value === "reply";
+const isLine = field => chatOf(document) && field.name === "text" && field.form === composer() && field.form.elements.kind.value === "reply";
 
 // Enter sends, and Shift Enter breaks the line. The list of saved replies has had the key before.
 document.addEventListener("keydown", event => {
   const { key, target, shiftKey, ctrlKey, metaKey, altKey } = event;
-  if (key !== "Enter" || shiftKey || ctrlKey || metaKey || altKey || event.isComposing || event.defaultPrevented || !isLine(target)) return;
+  if (key !== "Enter" || ctrlKey || metaKey || altKey || event.defaultPrevented || !isLine(target)) return;
   event.preventDefault();
+  // In a list, the new line is the next item.
+  if (shiftKey) return document.execCommand("insertParagraph");
   if (target.value.trim() || filesOf(target.form).length) target.form.requestSubmit(target.form.querySelector("[value=send]"));
 });
 
@@ -57,7 +59,7 @@ document.addEventListener("click", ({ target, isTrusted }) => {
 function takeFocus() {
   if (!wantsFocus || chatOf(document)?.dataset.chat !== "own") return;
   wantsFocus = false;
-  if (!document.activeElement.matches("input, textarea, dialog *")) composer().elements.text.focus();
+  if (!document.activeElement.matches("input, textarea, [contenteditable], dialog *")) composer().elements.text.focus();
 }
 document.addEventListener("case:shown", takeFocus);
 takeFocus();

@@ -1,4 +1,5 @@
 // Moves a scheduled reply, with its attachments, from its card into the composer. See `ScheduledCard`.
+import { takeFile } from "../Editor/pictures.js";
 import { composer, putBack } from "../Frame/drafts.js";
 import { filesOf, showFiles } from "../Frame/files.js";
 import { opened, say, show, whileUnderWay } from "../Frame/regions.js";
@@ -25,6 +26,11 @@ async function edit(form, button) {
       const answer = await fetchWhole(link.href);
       if (!answer.ok || answer.redirected) return answer;
       files.push(new File([answer.bytes], link.textContent));
+    }
+    for (const { src, dataset: { name } } of card.querySelectorAll("img[data-name]")) {
+      const answer = await fetchWhole(src);
+      if (!answer.ok || answer.redirected) return answer;
+      await takeFile(new Blob([answer.bytes], { type: answer.type }), name);
     }
     return fetchWhole(target, { method: "POST", body });
   });

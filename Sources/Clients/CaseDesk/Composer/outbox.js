@@ -12,6 +12,7 @@ import { chatOf, markErrors, opened, parse, refresh, say, show, whileUnderWay } 
 import { collect, gates, isAccepted, isSilence, isWriting, refused, untilAnswered, upload } from "../Frame/sending.js";
 import { reader, store, stored, storedNames } from "../Frame/storage.js";
 import { visit } from "../Frame/visits.js";
+import { formatted } from "../Editor/rich-text.js";
 import { nextCase } from "../Inbox/list.js";
 import { wordsFor } from "./macros.js";
 import { fetchWhole } from "../Frame/pending.js";
@@ -27,6 +28,7 @@ const checkMilliseconds = 3000;
 const held = new Set();
 
 const markOf = message => `released ${reader} ${message.name}`;
+const hasFiles = sent => sent.files.length + sent.pictures.length > 0;
 const canOutlive = message => message.body && message.body.length <= keepAliveBytesMax;
 const withLock = (name, work) => navigator.locks ? navigator.locks.request(`${reader} ${name}`, work) : work();
 const save = ({ name, target, body, draft, words, place }) => store(name, JSON.stringify({ name, target, body, draft, words, place }));
@@ -48,7 +50,7 @@ function messageOf(sent, words, choose) {
     name: `outbox ${sent.body.get("key")}`, target: sent.target, draft: draftOf(form), words, sent, choose,
     place: id ? `/desk/${form.elements.view.value}/${id}` : sent.target,
     // A message with files is complete only when they are uploaded.
-    body: sent.files.length ? "" : String(sent.body),
+    body: hasFiles(sent) ? "" : String(sent.body),
   };
 }
 
@@ -60,7 +62,7 @@ function sendLine(form, button, words) {
   held.add(message);
   message.done = withLock(message.name, async () => {
     const refusal = await earlier ? await untilAnswered(() => upload(sent)) : {};
-    if (!refusal && sent.files.length) await save(Object.assign(message, { body: String(sent.body) }));
+    if (!refusal && hasFiles(sent)) await save(Object.assign(message, { body: String(sent.body) }));
     const isSent = refusal ? await giveBack(message, refusal.answer && refusal) : await deliver(message);
     line.remove();
     return isSent;
@@ -73,7 +75,7 @@ function sendLine(form, button, words) {
 }
 
 function showPendingLine(text) {
-  const line = make("li", { className: "entry line us" }, make("p", { className: "text" }, text)), log = document.querySelector(".log");
+  const line = make("li", { className: "entry line us" }, formatted(text, "text")), log = document.querySelector(".log");
   if (!log.querySelector("#pending")) log.prepend(make("ol", { className: "entries", id: "pending" }));
   log.querySelector("#pending").append(line);
   log.scrollTop = 0;
@@ -162,7 +164,7 @@ function countDown({ words, choose }, seconds) {
 
 // Shows the reply below the conversation while it waits, so that the user can read what they might undo.
 function showPending({ words, draft }) {
-  const entry = make("li", { className: "entry us" }, make("span"), make("header", {}, words.pending), make("p", { className: "text" }, draft.values.text));
+  const entry = make("li", { className: "entry us" }, make("span"), make("header", {}, words.pending), formatted(draft.values.text, "text"));
   const list = make("ol", { className: "entries", id: "pending" }, entry), log = document.querySelector(".log");
   log.prepend(list);
   log.scrollTop = 0;

@@ -7,6 +7,8 @@ import WebPages
 struct ActionForms {
     /// The maximum number of recent incoming messages that the "Forward" form offers.
     private static let forwardChoicesMax = 10
+    /// The forms are small, and every case's page has them, so keys and typing do the formatting.
+    private static let editor = RichText(hasToolbar: false)
     private static let noteFormID = "resolve-with-note"
 
     let t: Language
@@ -152,7 +154,7 @@ struct ActionForms {
             return form.field(
                 name,
                 t("Resolution note"),
-                .paragraphs,
+                .richText(Self.editor),
                 hint: t("Only staff see it.")
             )
         case .reason: return form.field(name, t("Reason (optional)"))
@@ -162,7 +164,13 @@ struct ActionForms {
         case .to: return form.field(name, t("Email address"), .line("email"), isRequired: true)
         case .text:
             let hint = t("The customer does not see it.")
-            return form.field(name, t("Message"), .paragraphs, hint: hint, isRequired: true)
+            return form.field(
+                name,
+                t("Message"),
+                .richText(Self.editor),
+                hint: hint,
+                isRequired: true
+            )
         case .entry: return form.field(name, t("Message to forward"), .select(forwardChoices))
         case .mark:
             let ratings = (1...5).reversed().map { ("\($0)", "\($0) / 5") }

@@ -88,9 +88,9 @@ struct CasePane {
             <div class="log" tabindex="0" role="region" aria-label="\(t("Conversation"))">
             <ol class="entries" id="log"\(announces)>\(cut)\(conversation)\
             \(scheduled)\(MentionReceipt(session: session, record: record))\(SampleNotice(session: session, record: record))</ol></div>\(VisitorStatus(t: t, record: record))\(notice)\
-            \(SuggestionBar(t: t, opened: opened))\(composer)</main>
+            \(composer)</main>
             <aside class="about" id="about" aria-label="\(t("Customer and case details"))"><a class="button icon bare close" href="#"
-            aria-label="\(t("Hide the details"))">\(Icon.close.html())</a>\(facts)</aside>
+            aria-label="\(t("Hide the details"))">\(Icon.close.html())</a>\(facts)\(SuggestionBar(t: t, opened: opened))</aside>
             """
     }
 }

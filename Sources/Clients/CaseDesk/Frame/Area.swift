@@ -13,6 +13,7 @@ struct Area: Sendable {
         .conversation,
         .customer,
         .dashboard,
+        .editor,
         .emailPreview,
         .inbox,
         .live,

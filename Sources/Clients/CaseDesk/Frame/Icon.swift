@@ -10,7 +10,7 @@ enum Icon: String, CaseIterable {
     case search, plus, down, close, more, back, menu, check, move, up, undo, out, texts, merge,
         block
     // Writing
-    case bold, list, link
+    case bold, italic, list, numbers, quote, heading, link
     // Navigation
     case filter, inbox, people, clock, board, trend, gear, changes, person, book, at
     // Indicators
@@ -80,6 +80,10 @@ enum Icon: String, CaseIterable {
         case .texts: line("M3 4h10M3 8h10M3 12h6")
         case .bold: line("M5 3h3.5a2.5 2.5 0 0 1 0 5H5zM5 8h4.2a2.5 2.5 0 0 1 0 5H5z")
         case .list: line("M6 4h7.5M6 8h7.5M6 12h7.5M3 4h.01M3 8h.01M3 12h.01")
+        case .italic: line("M7 3h5M4 13h5M9.5 3l-3 10")
+        case .numbers: line("M7.5 4h6M7.5 8h6M7.5 12h6M2.5 3.3l1-.8v4M2.3 9.8c2-1.5 3 .7 0 3.2h2.4")
+        case .quote: line("M3 3v10M6.5 4.5h7M6.5 8h7M6.5 11.5h4")
+        case .heading: line("M4 3v10M12 3v10M4 8h8")
         case .link:
             line(
                 "M7 9a2.5 2.5 0 0 0 3.6 0l2-2A2.5 2.5 0 0 0 9 3.4l-.6.6"

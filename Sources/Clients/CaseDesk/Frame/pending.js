@@ -14,5 +14,5 @@ export function track(promise) {
 // Like `fetch`, but tracked until the whole response is there. Its body is in `bytes` and `text`.
 export const fetchWhole = (address, options) => track(fetch(address, options).then(async answer => {
   const { ok, status, redirected, url } = answer, bytes = await answer.arrayBuffer();
-  return { ok, status, redirected, url, bytes, get text() { return new TextDecoder().decode(bytes); } };
+  return { ok, status, redirected, url, bytes, type: answer.headers.get("Content-Type"), get text() { return new TextDecoder().decode(bytes); } };
 }));

@@ -11,7 +11,7 @@ import { fetchWhole } from "./pending.js";
 const { unanswered, unreadable } = document.documentElement.dataset;
 
 const texts = "textarea, input:not([type=hidden], [type=radio], [type=checkbox])";
-export const isWriting = () => document.activeElement?.matches(texts);
+export const isWriting = () => document.activeElement?.matches(`${texts}, [contenteditable]`);
 
 // Functions that a form must wait for. Each gets the form's address, and returns false if the form must not be sent.
 export const gates = [];
@@ -28,6 +28,7 @@ export function collect(form, button) {
   sent.opensNext = "next" in form.dataset || button?.matches("[data-next]");
   sent.chosen = filesOf(form);
   sent.files = [...sent.chosen];
+  sent.pictures = form.querySelector("rich-text")?.pictures ?? [];
   if (body.get("text")?.trim() === "" && sent.files.length) body.set("text", sent.files.map(file => file.name).join(", "));
   return sent;
 }
@@ -44,9 +45,9 @@ async function send(form, button) {
 }
 
 // Uploads the files that have no upload token yet. Returns the response if the server refuses one.
-export async function upload({ target, body, files }) {
+export async function upload({ target, body, files, pictures }) {
   const tokens = body.get("files")?.split(" ") ?? [];
-  for (const file of files.slice(tokens.length)) {
+  for (const file of [...files, ...await Promise.all(pictures)].filter(Boolean).slice(tokens.length)) {
     say(`↑ ${file.name}`);
     const query = `case=${target.match(/^\/cases\/(\w+)/)?.[1] ?? ""}&key=${body.get("key")}&name=${encodeURIComponent(file.name)}`;
     // Read the file before uploading it. If the user has moved the file, `fetch` would fail as if the node were down.

@@ -53,6 +53,9 @@ export function store(name, text) {
   return storing;
 }
 
+// Like `store`, for a text that is too large for sessionStorage. If it can't be saved, only this page has it.
+export const storeLarge = (name, text) => secret && track(seal(name, text)).catch(() => {});
+
 async function storeAll() {
   while (unstored.size) {
     const [[next, latest]] = unstored;

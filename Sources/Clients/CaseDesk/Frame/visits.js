@@ -85,7 +85,7 @@ async function put(page, address) {
   document.body.classList.toggle("reading", "case" in opened(document));
   markRow(opened(document).case);
   writeTitle(title);
-  if (!document.activeElement.matches("input, textarea, dialog *")) focusPane();
+  if (!document.activeElement.matches("input, textarea, [contenteditable], dialog *")) focusPane();
   await arrive(main);
   document.dispatchEvent(new Event("case:shown"));
   main.removeAttribute("aria-busy");

@@ -6,7 +6,10 @@ import WebPages
 extension Area {
     /// The lists of cases, with the open case beside them.
     static let inbox = Area(
-        loads: ["Inbox", "Conversation", "Completion", "Composer", "Mentions", "Setup", "Bulk"],
+        loads: [
+            "Inbox", "Conversation", "Editor", "Completion", "Composer", "Mentions", "Setup",
+            "Bulk",
+        ],
         routes: DeskRoutes.addInbox
     )
 }

@@ -2,8 +2,9 @@
 export const fields = "textarea, select, [contenteditable], input:not([type=hidden], [type=radio], [type=checkbox])";
 
 // A command may be folded away in a menu, a pane or a stock. Any other that is out of sight does not apply now.
+// Inside a fold, `visibility` tells.
 function applies(element) {
-  if (element.closest("[hidden], [inert]") || element.matches(":disabled")) return false;
+  if (element.closest("[hidden], [inert]") || element.matches(":disabled") || getComputedStyle(element).visibility === "hidden") return false;
   const folded = (element.matches("summary") ? element.parentElement.parentElement : element)
     .closest("details:not([open]), [popover], .stock, #nav, #about");
   return Boolean(folded) || element.checkVisibility();

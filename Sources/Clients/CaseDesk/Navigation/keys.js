@@ -8,6 +8,10 @@ const chordMilliseconds = 5000, heldMilliseconds = 10_000, heldMax = 500;
 const offName = `single keys off ${document.documentElement.dataset.reader}`;
 const isOff = () => localStorage.getItem(offName) !== null;
 
+// The keys that choose a word in an input method are no commands, so no listener gets them. Safari reports the Enter that
+// ends a composition after its end, but with the code 229.
+addEventListener("keydown", event => (event.isComposing || event.keyCode === 229) && event.stopImmediatePropagation(), true);
+
 function nameOf({ key, code, ctrlKey, metaKey, altKey, shiftKey }) {
   // On a Mac, Alt changes the letter.
   if (altKey && !/^\w$/.test(key) && /^Key/.test(code)) key = code.slice(3);
@@ -37,11 +41,11 @@ function escape({ target }) {
 }
 
 document.addEventListener("pointerdown", ({ target }) => {
-  for (const menu of document.querySelectorAll(":is(#nav, #cases, #bulk) .move[open]")) menu.open = menu.contains(target);
+  for (const menu of document.querySelectorAll(":is(#nav, #cases, #bulk, #composer) .move[open]")) menu.open = menu.contains(target);
 });
 
 document.addEventListener("keydown", event => {
-  if (!event.key || event.defaultPrevented || event.isComposing) return;
+  if (!event.key || event.defaultPrevented) return;
   const name = nameOf(event), { target } = event, isModified = /^(Ctrl|Alt) /.test(name);
   if (name === "Ctrl K") return event.preventDefault(), openPalette(start);
   const dialog = document.querySelector("dialog.palette[open]");

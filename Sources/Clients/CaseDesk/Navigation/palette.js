@@ -82,7 +82,7 @@ function take(option) {
 
 document.addEventListener("input", ({ target }) => target.closest("#palette") && offer());
 document.addEventListener("keydown", event => {
-  if (!event.target.closest("#palette") || event.isComposing) return;
+  if (!event.target.closest("#palette")) return;
   const chosen = part("[aria-selected]"), step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (step) select(numberOf(chosen) + step);
   else if (event.key === "Enter") take(chosen);

@@ -5,7 +5,7 @@ import WebPages
 
 extension Area {
     /// The search in all cases.
-    static let search = Area(loads: ["Search", "Bulk"], routes: DeskRoutes.addSearch)
+    static let search = Area(loads: ["Search", "Editor", "Bulk"], routes: DeskRoutes.addSearch)
 }
 
 extension DeskRoutes {

@@ -12,7 +12,7 @@ extension AidPanel {
             """
         }
         let button: HTML = """
-            <button data-insert="\(draft.text)" data-tab="reply" data-key="D" data-command="\(t("Insert the draft"))">\(t("Insert"))\
+            <button \(inserting(draft.text)) data-tab="reply" data-key="D" data-command="\(t("Insert the draft"))">\(t("Insert"))\
             <kbd aria-hidden="true">D</kbd></button>
             """
         return written(

@@ -7,7 +7,7 @@ import WebPages
 /// The contents of the panel in `SuggestionBar`. None of them reaches the composer until a person
 /// presses its button.
 ///
-/// A button's `data-insert` is the text that it adds, and `data-tab` the only tab that may get it.
+/// A button's `data-tab` is the only tab that may get its text.
 struct AidPanel {
     let t: Language
 
@@ -18,7 +18,7 @@ struct AidPanel {
         let button: HTML =
             article.isPublic
             ? """
-            <button data-insert="\(quote)" data-use="\(ArticleFields.words(for: article))" data-key="I">\(t("Insert"))\
+            <button \(inserting(quote)) data-use="\(ArticleFields.words(for: article))" data-key="I">\(t("Insert"))\
             <kbd aria-hidden="true">I</kbd></button>
             """ : noteButton(quote)
         let warning: HTML? =
@@ -44,8 +44,13 @@ struct AidPanel {
         """
     }
 
+    /// The attributes of a button that adds `markdown` to the composer.
+    func inserting(_ markdown: String) -> HTML {
+        "data-insert \(RichText.attribute(for: markdown))"
+    }
+
     func noteButton(_ text: String) -> HTML {
-        #"<button data-insert="\#(text)" data-tab="note" data-command>\#(t("Insert as internal note"))</button>"#
+        #"<button \#(inserting(text)) data-tab="note" data-command>\#(t("Insert as internal note"))</button>"#
     }
 
     var closeButton: HTML {

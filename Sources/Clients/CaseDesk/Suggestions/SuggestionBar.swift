@@ -2,7 +2,7 @@ import CaseClient
 import Translations
 import WebPages
 
-/// The bar above the composer: suggested articles, their search, and a language model's help.
+/// The end of a case's sidebar: suggested articles, their search, and a language model's help.
 ///
 /// The page has only the empty bar, so that a case never waits for it. `aids.js` loads this folder's
 /// script, which fills the list with an `ArticleList`, and the panel with an `AidPanel`.

@@ -1,4 +1,4 @@
-// Fills the bar above the composer, and puts what the user chooses into the text. See `SuggestionBar`.
+// Fills the sidebar's articles, and puts what the user chooses into the text. See `SuggestionBar`.
 //
 // This script is loaded on demand, apart from the page's own, so it shares no state and only listens to the page's events.
 import { fetchWhole } from "../Frame/pending.js";
@@ -32,9 +32,6 @@ async function ask(path, signal, values) {
   }
 }
 
-// The bar takes its room from the conversation. regions.js then keeps the start of the unread message in view.
-const keepInView = () => document.querySelector(".log").dispatchEvent(new Event("load"));
-
 // The list
 
 function showList(list) {
@@ -42,7 +39,6 @@ function showList(list) {
   if (place.firstElementChild?.isEqualNode(list)) return;
   place.replaceChildren(list);
   if (focused) (document.getElementById(focused) ?? part("input")).focus();
-  keepInView();
 }
 
 // The suggestions for the customer's last message. A search hides them, but the reply still records them.
@@ -78,12 +74,13 @@ function endSearch() {
 
 const stock = name => part(`template[data-name=${name}]`).content.firstElementChild.cloneNode(true);
 
-function showPanel(content = "") {
+function showPanel(content = "", isAfterword = false) {
   const panel = part(".panel"), hadFocus = panel.contains(document.activeElement);
   panel.replaceChildren(content);
+  // A narrow window shows the sidebar only on demand.
+  if (content && !isAfterword && !bar().checkVisibility()) location.hash = "about";
   for (const title of bar().querySelectorAll("[data-read]")) title.ariaExpanded = title.dataset.read === content.dataset?.article;
   if (hadFocus) (part(".panel button") ?? document.querySelector(".log")).focus({ preventScroll: true });
-  keepInView();
 }
 
 function closePanel() {
@@ -115,32 +112,27 @@ async function askModel(task) {
 
 // The length of the reply before an article was inserted. A reply that is this short again has lost the article.
 let lengthBefore = 0;
+const lengthOf = form => form.querySelector("rich-text").area.textContent.length;
 
 // Adds a button's text at the cursor, as a paragraph of its own. Selected text stays, and Ctrl Z takes the addition back.
 function insert(button) {
-  const form = composer(), content = button.closest("[data-aid]"), { tab, use, insert: words } = button.dataset, { article } = content.dataset;
+  const form = composer(), content = button.closest("[data-aid]"), { tab, use, html } = button.dataset, { article } = content.dataset;
   if (tab) form?.querySelector(`#as-${tab}`)?.click();
   if (!form || tab && form.elements.kind.value !== tab) return;
-  const field = form.elements.text, at = field.selectionEnd, [before, after] = [field.value.slice(0, at), field.value.slice(at)];
-  const gap = breaks => "\n\n".slice(breaks[0].length);
-  const text = (before.trim() ? gap(before.match(/\n{0,2}$/)) : "") + words + (after.trim() ? gap(after.match(/^\n{0,2}/)) : "");
-  const isRecorded = use && isReply(form) && form.elements.article;
+  const editor = form.querySelector("rich-text"), isRecorded = use && isReply(form) && form.elements.article, length = lengthOf(form);
+  if (location.hash === "#about") location.hash = "";
+  editor.insertParagraphs(html);
   if (isRecorded) {
-    lengthBefore = field.value.length;
+    lengthBefore = length;
     form.elements.article.value = `${use} ${suggested?.dataset.suggested ?? ""}`;
-  }
-  field.focus();
-  field.setSelectionRange(at, at);
-  if (!document.execCommand("insertText", false, text)) {
-    field.setRangeText(text, at, at, "end");
-    field.dispatchEvent(new Event("input", { bubbles: true }));
+    form.elements.article.dispatchEvent(new Event("input", { bubbles: true }));
   }
   endSearch();
   // A model's text leaves its warning behind, and an article that was not the first suggestion its offer.
   const rest = content.querySelector("template")?.content.firstElementChild.cloneNode(true), { question } = bar().dataset;
   if (!article) return showPanel(rest);
   rest.querySelector("a").search += question;
-  showPanel(isRecorded && question && suggested && suggested.dataset.first !== article ? rest : "");
+  showPanel(isRecorded && question && suggested && suggested.dataset.first !== article ? rest : "", true);
 }
 
 // This runs before drafts.js saves the form.
@@ -153,7 +145,7 @@ addEventListener("input", ({ target }) => {
   const form = composer();
   if (target !== form?.elements.text || !isReply(form) || !form.elements.article) return;
   // A key that is typed over the whole text leaves one character.
-  if (target.value.length <= Math.max(lengthBefore, 1)) [form.elements.article.value, lengthBefore] = ["", 0];
+  if (lengthOf(form) <= Math.max(lengthBefore, 1)) [form.elements.article.value, lengthBefore] = ["", 0];
 }, true);
 
 addEventListener("formdata", ({ target, formData }) => {
@@ -174,9 +166,9 @@ document.addEventListener("click", ({ target }) => {
 // This comes before the page's own keys.
 addEventListener("keydown", async event => {
   const { key, target } = event, isInside = bar()?.contains(target), step = { ArrowDown: 1, ArrowUp: -1 }[key];
-  if (!bar() || event.isComposing || document.querySelector("dialog:modal")) return;
+  if (!bar() || document.querySelector("dialog:modal")) return;
   if (key === "Escape") {
-    if (part(".panel > *") && (isInside || !target.matches("input, textarea"))) closePanel();
+    if (part(".panel > *") && (isInside || !target.matches("input, textarea, [contenteditable]"))) closePanel();
     else if (isInside) endSearch();
   } else if (isInside && step && !target.closest(".panel")) {
     event.preventDefault();
@@ -198,7 +190,6 @@ function arrive() {
   [suggested, lengthBefore] = [null, 0];
   if (!bar()) return;
   bar().hidden = false;
-  keepInView();
   suggest();
 }
 document.addEventListener("case:shown", arrive);

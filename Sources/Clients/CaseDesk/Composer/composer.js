@@ -1,4 +1,4 @@
-// The composer's tools: saved replies at the cursor, formatting with its preview, and chips for typed recipients. See
+// The composer's tools: saved replies at the cursor, chips for typed recipients, and the menu beside "Send". See
 // `EditingTools`.
 import { make } from "../Components/strip.js";
 import { composer, isBegun } from "../Frame/drafts.js";
@@ -7,49 +7,31 @@ import { chatOf, say } from "../Frame/regions.js";
 import { addSteps, labelsOf } from "./macros.js";
 import { fetchWhole } from "../Frame/pending.js";
 
-const previewMilliseconds = 250;
 // The number of characters of a saved reply that its line in the list has.
 const excerptMax = 120;
 
 const editor = () => document.querySelector("form.editor");
-const isText = element => element.matches?.("form.editor textarea");
+const richText = () => editor().querySelector("rich-text");
+const isText = element => element.name === "text" && element.form === editor();
 const changed = field => field.dispatchEvent(new Event("input", { bubbles: true }));
 
-// Replaces a range of the text, so that Ctrl-Z takes it back.
-function insert(field, text, start, end = start) {
-  field.focus();
-  field.setSelectionRange(start, end);
-  if (document.execCommand("insertText", false, text)) return;
-  field.setRangeText(text, start, end, "end");
-  changed(field);
-}
-
-// Wraps each selected line in `pattern`, in which "|" stands for the line.
-function format(field, pattern) {
-  const [before, after] = pattern.split("|"), { value } = field;
-  let { selectionStart: start, selectionEnd: end } = field;
-  // A list's mark begins the line. Other marks don't work beside a space, which a double click selects.
-  if (!after) start = value.slice(0, start).lastIndexOf("\n") + 1;
-  while (after && end > start && /\s/.test(value[end - 1])) end--;
-  const words = value.slice(start, end);
-  insert(field, words.split("\n").map(line => line || !words ? before + line + after : "").join("\n"), start, end);
-  // Leave the cursor where the typing goes on: at missing words, else at a link's address.
-  field.selectionEnd -= !words ? after.length : after.endsWith(")") ? 1 : 0;
-}
-
-// Saved replies. While the list is open, the text from `search.start` to the cursor filters it, and is then replaced.
+// Saved replies. While the list is open, the cursor's line from `search.start` on filters it, and is then replaced.
 let search = null;
 const options = () => [...document.querySelectorAll("#saved [role=option]:not([hidden])")];
 
-// Returns a saved reply with the customer's present name. Without a name, the space before it goes too.
-function textOf(option) {
+// Returns a saved reply's HTML with the customer's present name. Without a name, the space before it goes too.
+function htmlOf(option) {
   // A new case has no number yet, so the cluster fills it in.
-  const { customer, firstName, number = "{number}" } = option.closest("form").querySelector("#ways").dataset;
-  return option.dataset.text.replaceAll("{number}", number).replace(/( ?)\{(customer|first_name)\}/g, (_, space, kind) => {
-    const name = kind === "customer" ? customer : firstName;
-    return name ? space + name : "";
-  });
+  const { customer, firstName, number = "{number}" } = editor().querySelector("#ways").dataset;
+  const values = { customer, first_name: firstName, number, agent: option.closest("#saved").dataset.agent };
+  return option.dataset.html.replace(/( ?)\{(customer|first_name|number|agent)\}/g,
+    (_, space, name) => values[name] ? space + values[name].replace(/[&<>"]/g, mark => `&#${mark.charCodeAt(0)};`) : "");
 }
+
+// The server's HTML has no other tags or references than these.
+const references = { amp: "&", lt: "<", gt: ">", quot: '"' };
+const textOf = option => htmlOf(option).replace(/<(br|\/(p|li|h\d|pre))>/g, " ").replace(/<[^>]*>/g, "")
+  .replace(/&(?:#(\d+)|(\w+));/g, (_, code, name) => references[name] ?? String.fromCharCode(code)).trim();
 
 // A new case's name is only typed so far, so the server is asked how to greet it. Without an answer the greeting has no name.
 async function greet(form) {
@@ -63,7 +45,8 @@ async function greet(form) {
 
 function showExcerpts(form) {
   for (const option of form.querySelectorAll("#saved li")) {
-    option.replaceChildren(option.firstChild, make("small", { className: "cut" }, [...labelsOf(option.dataset.steps), textOf(option)].filter(Boolean).join(" · ").slice(0, excerptMax)));
+    const excerpt = [...labelsOf(option.dataset.steps), textOf(option)].filter(Boolean).join(" · ").slice(0, excerptMax);
+    option.replaceChildren(option.firstChild, make("small", { className: "cut" }, excerpt));
   }
 }
 
@@ -80,7 +63,8 @@ function closeReplies() {
   search = null;
 }
 
-function openReplies(field, start) {
+function openReplies(start) {
+  const field = richText().area;
   search = { field, start, list: field.form.querySelector("#saved") };
   search.list.hidden = false;
   if (!search.list.querySelector("ul")) return;
@@ -91,40 +75,39 @@ function openReplies(field, start) {
 }
 
 function filterReplies() {
-  const { field, start, list, isSlash = field.value[start] === "/" } = search;
-  const typed = field.value.slice(start, field.selectionEnd), words = typed.replace(/^\//, "").toLowerCase();
+  const line = richText().typed, { field, start, list, isSlash = line[start] === "/" } = search;
+  const typed = line.slice(start), words = typed.replace(/^\//, "").toLowerCase();
   search.isSlash = isSlash;
   // A slash before a space, or before words that no reply has, is ordinary text.
-  if (field.selectionEnd < start || isSlash && !typed || /^\s|\n/.test(words)) return closeReplies();
+  if (line.length < start || isSlash && !typed || /^\s/.test(words)) return closeReplies();
   const isNamed = option => option.firstChild.textContent.toLowerCase().includes(words);
   // A macro's steps go with a reply, so a note is offered none.
   const isNote = field.form.elements.kind?.value === "note";
   for (const option of list.querySelectorAll("li")) {
-    option.hidden = isNote && option.dataset.steps !== "" || !isNamed(option) && !option.dataset.text.toLowerCase().includes(words);
+    option.hidden = isNote && option.dataset.steps !== "" || !isNamed(option) && !textOf(option).toLowerCase().includes(words);
   }
   if (!options().length) return closeReplies();
   select(field, options().find(isNamed) ?? options()[0]);
 }
 
 async function useReply(option) {
-  const { field, start, greeted } = search;
+  const { start, greeted } = search;
   closeReplies();
   await greeted;
-  put(option, field, start);
+  put(option, Math.max(0, richText().typed.length - start));
 }
 
-// Replaces the text from `start` to the cursor with a saved reply, and adds its steps.
-function put(option, field, start) {
-  insert(field, textOf(option), start, Math.max(start, field.selectionEnd));
-  if (option.dataset.steps) addSteps(field.form, option.dataset.steps);
+// Replaces `count` characters before the cursor with a saved reply, and adds its steps.
+function put(option, count) {
+  richText().insert(htmlOf(option), count);
+  if (option.dataset.steps) addSteps(editor(), option.dataset.steps);
 }
 
 // The palette's command for a macro.
 document.addEventListener("click", ({ target: { dataset: { macro } } }) => {
   if (!macro) return;
-  const { text } = composer().elements;
   composer().querySelector("#as-reply").click();
-  put(document.getElementById(macro), text, text.selectionEnd);
+  put(document.getElementById(macro), 0);
 });
 
 // Returns true if the open list has used the key.
@@ -138,25 +121,6 @@ function steer({ key, ctrlKey, metaKey, shiftKey }) {
   else if (!shiftKey && (key === "Enter" || key === "Tab")) useReply(all[now]);
   else return false;
   return true;
-}
-
-// The preview comes from the renderer that writes the email.
-let previewTimer;
-function preview(form) {
-  const box = form.querySelector("#preview"), { text, kind } = form.elements, { value } = text;
-  clearTimeout(previewTimer);
-  if (kind?.value === "note" || form.matches(".is-note") || !/\*\*|\]\(|^(-|\d+\.) /m.test(value)) return void (box.hidden = true);
-  previewTimer = setTimeout(async () => {
-    try {
-      const answer = await fetchWhole("/preview", { method: "POST", body: new URLSearchParams({ text: value }) });
-      const markup = answer.ok && !answer.redirected ? answer.text : "";
-      if (text.value !== value) return;
-      box.lastChild.innerHTML = markup;
-      box.hidden = !markup;
-    } catch {
-      box.hidden = true;  // No node responds. Sending says so.
-    }
-  }, previewMilliseconds);
 }
 
 // Shows the typed Cc and Bcc addresses as chips. The fields stay the only place that holds them.
@@ -182,7 +146,6 @@ function update(form) {
   if (tab) text.placeholder = form.querySelector("#ways").dataset[tab.value];
   for (const choice of form.querySelectorAll("[name=kind]")) choice.parentElement.classList.toggle("has-draft", !choice.checked && other.value !== "");
   showTyped(form);
-  preview(form);
 }
 
 document.addEventListener("draft:filled", ({ target }) => target === editor() && update(target));
@@ -198,7 +161,7 @@ document.addEventListener("page:updated", () => {
 });
 
 // This listens on the window, so that it runs after drafts.js has exchanged the tabs' texts.
-addEventListener("input", ({ target, data }) => {
+addEventListener("input", ({ target, data, inputType }) => {
   if (!target.form || target.form !== editor()) return;
   // An error is about the old value.
   target.closest(".field")?.querySelector(":scope > .late")?.remove();
@@ -206,12 +169,13 @@ addEventListener("input", ({ target, data }) => {
   update(target.form);
   if (target.id === "shows-copies" && target.checked) target.form.elements.cc.focus();
   if (!isText(target)) return;
-  const start = target.selectionEnd - 1;
-  if (search) filterReplies();
-  if (!search && data === "/" && !target.value[start - 1]?.trim() && target.form.querySelector("#saved li")) openReplies(target, start);
+  const { typed } = richText();
+  if (/Paragraph|LineBreak/.test(inputType)) closeReplies();
+  if (search?.list.querySelector("ul")) filterReplies();
+  if (!search && data === "/" && /(^|\s)\/$/.test(typed) && target.form.querySelector("#saved li, #saved[data-keep]")) openReplies(typed.length - 1);
 });
 
-document.addEventListener("focusout", ({ target }) => isText(target) && closeReplies());
+document.addEventListener("focusout", ({ target, relatedTarget }) => isText(target) && !target.closest("rich-text")?.contains(relatedTarget) && closeReplies());
 // The fields Cc and Bcc fold into chips when the user goes on to the text.
 document.addEventListener("focusin", ({ target }) => {
   const toggle = isText(target) && target.form.querySelector("#shows-copies");
@@ -221,13 +185,12 @@ document.addEventListener("focusin", ({ target }) => {
 
 // This comes before the page's own keys.
 addEventListener("keydown", event => {
-  if (event.isComposing || !event.target.closest?.("form.editor")) return;
+  if (!event.target.closest?.("form.editor")) return;
   const { key, target } = event, hasControl = event.ctrlKey || event.metaKey;
   if (search && steer(event)) event.stopPropagation();
-  else if (key === "b" && hasControl && isText(target) && target.form.querySelector("[data-mark]").offsetParent) format(target, "**|**");
   else if (key === "Enter" && !hasControl && target.matches(".later input")) target.form.querySelector("[value=later]").click();
   // Enter in an address or the subject must not send.
-  else if (key === "Enter" && !hasControl && target.matches(".field input")) target.form.elements.text.focus();
+  else if (key === "Enter" && !hasControl && target.matches(".field > input")) target.form.elements.text.focus();
   else return;
   event.preventDefault();
 }, true);
@@ -236,15 +199,24 @@ addEventListener("keydown", event => {
 document.addEventListener("mousedown", event => event.target.closest("#saved, .tools button") && event.preventDefault());
 
 document.addEventListener("click", event => {
-  const tool = event.target.closest("form.editor :is([data-text], [data-mark], [data-saved])"), field = editor()?.elements.text;
-  if (!tool) return closeReplies();
-  if (tool.dataset.mark) return format(field, tool.dataset.mark);
-  if (tool.dataset.text !== undefined) return tool.role === "option" ? useReply(tool) : insert(field, tool.dataset.text, field.selectionEnd);
-  if (search) return closeReplies();
-  field.focus();
-  field.selectionStart = field.selectionEnd;
-  openReplies(field, field.selectionEnd);
+  const tool = event.target.closest("form.editor :is(#saved li, #suggestion button, [data-saved])");
+  if (tool?.matches("li")) return useReply(tool);
+  if (tool?.dataset.html) richText().insertParagraphs(tool.dataset.html);
+  if (search || !tool?.matches("[data-saved]")) return closeReplies();
+  richText().insert("");
+  openReplies(richText().typed.length);
 });
+
+// The menu beside "Send" closes when it has been used, and opens with its first page the next time.
+document.addEventListener("submit", ({ target }) => {
+  const menu = target.querySelector(".send > [open]");
+  if (menu?.contains(document.activeElement)) target.elements.text.focus();
+  if (menu) menu.open = false;
+}, true);
+document.addEventListener("toggle", ({ target }) => {
+  const later = target.matches(".send > :not([open])") && target.querySelector(".later");
+  if (later) later.open = false;
+}, true);
 
 // "Resolve" sends nothing. If there is a reply to send, it leads to "Send and resolve".
 document.addEventListener("click", event => {
@@ -256,5 +228,6 @@ document.addEventListener("click", event => {
   event.preventDefault();
   form.querySelector("#as-reply").click();
   say(button.dataset.advice);
+  button.closest("details").open = true;
   button.focus();
 });

@@ -1,0 +1,163 @@
+// Formats an editor's text: by its toolbar, by keys, and when Markdown is typed. See `RichText.toolbar`.
+import { make } from "../Components/strip.js";
+import { safeAddress } from "./blocks.js";
+import { around, command, lineBefore, put, selectBack } from "./caret.js";
+
+const commands = { bold: "bold", italic: "italic", strike: "strikeThrough", bullets: "insertUnorderedList", numbers: "insertOrderedList" };
+const elements = { link: "a", bullets: "ul", numbers: "ol", quote: "blockquote", heading: "h1, h2, h3, h4, h5, h6" };
+
+const isOn = (area, name) => elements[name] ? Boolean(around(area, elements[name])) : document.queryCommandState(commands[name]);
+
+function format(editor, name) {
+  const { area, field } = editor;
+  if (field.readOnly) return;
+  if (name === "link") return askForLink(editor);
+  if (commands[name]) command(commands[name]);
+  else if (name === "heading") command("formatBlock", isOn(area, name) ? "div" : "h2");
+  else if (name === "quote") isOn(area, name) ? command("outdent") : command("formatBlock", "blockquote");
+  else command(name);
+  showFormats(editor);
+}
+
+const editorOf = button => button.closest("rich-text") ?? button.form.querySelector("rich-text");
+
+// Shows which formats apply at the cursor.
+export function showFormats(editor) {
+  for (const button of editor.field.form.querySelectorAll("[data-format]")) {
+    if (editorOf(button) === editor) button.ariaPressed = isOn(editor.area, button.dataset.format);
+  }
+}
+
+// Keep the focus and the selection in the text while a button is pressed.
+document.addEventListener("mousedown", event => event.target.closest("[data-format]") && event.preventDefault());
+document.addEventListener("click", ({ target }) => {
+  const button = target.closest("[data-format]");
+  if (!button) return;
+  editorOf(button).focus();
+  format(editorOf(button), button.dataset.format);
+});
+document.addEventListener("keydown", ({ key, target }) => {
+  const step = target.dataset?.format && { ArrowRight: 1, ArrowLeft: -1 }[key], all = step && [...target.parentElement.children];
+  if (step) all.at((all.indexOf(target) + step) % all.length).focus();
+});
+
+export function formatByKey(editor, event) {
+  const { key, code, ctrlKey, metaKey, altKey, shiftKey } = event, { area } = editor;
+  if (!(ctrlKey || metaKey) || altKey) return;
+  const name = shiftKey ? { Digit7: "numbers", Digit8: "bullets", Digit9: "quote", KeyX: "strike" }[code]
+    : { b: "bold", i: "italic", k: "link", "]": "indent", "[": "outdent" }[key.toLowerCase()];
+  // Without words for a link, Ctrl K opens the palette, as it does elsewhere.
+  if (!name || name === "link" && getSelection().isCollapsed && !isOn(area, "link") || name.endsWith("dent") && !around(area, "li")) return;
+  event.preventDefault();
+  format(editor, name);
+}
+
+// Typing
+
+const lineMarks = { "- ": "bullets", "* ": "bullets", "1. ": "numbers", "> ": "quote", "# ": "heading", "## ": "heading" };
+const wordMarks = { "**": "bold", "*": "italic", "_": "italic", "~~": "strike" };
+// The number of characters before the cursor in which an opening mark is looked for.
+const reachMax = 500;
+
+// Returns the change that turns the Markdown at the end of `typed` into formatting, if there is any.
+function changeFor(editor, typed) {
+  const { area } = editor, name = Object.hasOwn(lineMarks, typed) && lineMarks[typed];
+  if (around(area, "pre, code, a")) return;
+  if (name && !around(area, "li") && !isOn(area, name) && (name !== "heading" || "headings" in editor.dataset)) return () => {
+    selectBack(area, typed.length);
+    command("delete");
+    format(editor, name);
+  };
+  const [written, words, address] = typed.match(/\[([^[\]]+)\]\(((?:[^\s()]|\([^\s()]*\))+)\)$/) ?? [];
+  if (safeAddress(address)) return () => {
+    selectBack(area, written.length);
+    put([{ runs: [{ text: words, href: safeAddress(address) }] }]);
+    leaveLink(area);
+  };
+  const [whole, mark, text] = typed.match(/(?<![^\s(["'“‘])(\*\*|[*_]|~~)([^\s*_~](?:[^*_~]*[^\s*_~])?)\1$/) ?? [];
+  if (whole) return () => {
+    selectBack(area, whole.length);
+    put([{ runs: [{ text, [wordMarks[mark]]: true }] }]);
+    if (isOn(area, wordMarks[mark])) format(editor, wordMarks[mark]);
+  };
+}
+
+// Types `letter` if it completes some Markdown, and formats that, so that undo leads back to what was typed. Returns true
+// if it did. WebKit would forget the end of a format that is set while it types.
+export function formatTyped(editor, letter) {
+  const change = getSelection().isCollapsed && changeFor(editor, (lineBefore(editor.area) + letter).slice(-reachMax));
+  if (!change) return false;
+  command("insertText", letter);
+  change();
+  return true;
+}
+
+// Enter on an empty last line ends a quotation or a block of code, as it ends a list. Returns true if it did.
+export function leaveBlock({ area }) {
+  const block = around(area, "blockquote, pre");
+  if (!block || around(area, "li") || lineBefore(area)) return false;
+  const rest = getSelection().getRangeAt(0).cloneRange();
+  rest.setEndAfter(block);
+  if (String(rest).trim()) return false;
+  if (!block.textContent.trim()) return command("formatBlock", "div");
+  if (!block.matches("pre")) return command("outdent");
+  // No command leads out of a block of code.
+  block.after(make("div", {}, make("br")));
+  getSelection().collapse(block.nextSibling, 0);
+  return true;
+}
+
+// Links
+
+// Completes an address as people type it.
+function addressOf(typed) {
+  if (/^[^\s@/:]+@[^\s@/]+\.\w+$/.test(typed)) return `mailto:${typed}`;
+  return safeAddress(/^[\p{L}\d-]+(\.[\p{L}\d-]+)+(:\d+)?([/?#]|$)/u.test(typed) ? `https://${typed}` : typed);
+}
+
+// Firefox would add the next word to the link.
+function leaveLink(area) {
+  const own = around(area, "a");
+  if (own) getSelection().collapse(own.parentNode, [...own.parentNode.childNodes].indexOf(own) + 1);
+}
+
+export function link(area, href) {
+  if (getSelection().isCollapsed) put([{ runs: [{ text: href.replace(/^(mailto|tel):/, ""), href }] }]);
+  else command("createLink", href);
+  getSelection().collapseToEnd();
+  leaveLink(area);
+}
+
+function askForLink(editor) {
+  const { dataset, area } = editor, old = around(area, "a");
+  const input = make("input", { ariaLabel: dataset.address, placeholder: dataset.address, value: old?.getAttribute("href") ?? "", inputMode: "url", autocomplete: "off" });
+  const error = make("p", { className: "late", role: "alert" });
+  function end(change) {
+    editor.focus();
+    if (old && change) getSelection().selectAllChildren(old);
+    change?.();
+  }
+  function apply() {
+    const href = addressOf(input.value.trim());
+    if (href) return end(() => link(area, href));
+    [error.textContent, input.ariaInvalid] = [dataset.noAddress, true];
+    input.focus();
+  }
+  const button = (label, onclick) => make("button", { type: "button", onclick }, label);
+  const box = make("div", { className: "link-box" }, input, button(dataset.apply, apply), old ? button(dataset.unlink, () => end(() => command("unlink"))) : "", error);
+  // Safari gives a pressed button no focus, so the box would close before the click.
+  box.onmousedown = event => event.target === input || event.preventDefault();
+  box.oninput = event => event.stopPropagation();
+  box.onkeydown = event => {
+    if (event.key === "Escape") end();
+    else if (event.key === "Enter" && event.target === input) apply();
+    else return;
+    event.preventDefault();
+  };
+  // The box stays while the user copies the address from another window.
+  box.addEventListener("focusout", ({ relatedTarget }) => !box.contains(relatedTarget) && document.hasFocus() && setTimeout(() => box.remove()));
+  editor.querySelector(".link-box")?.remove();
+  editor.append(box);
+  input.select();
+  input.focus();
+}

@@ -1,0 +1,53 @@
+// Keeps the images that stand in messages, from pasting until sending. The text names each as `![…](attachment:NAME)`,
+// and it is uploaded with the message's other files. It is stored like a draft, and goes when no draft names it.
+import { reader, stored, storedNames, storeLarge } from "../Frame/storage.js";
+
+// A larger image is an attachment.
+const bytesMax = 10 << 20;
+const prefix = "picture ";
+// The `data:` address of each image, by its name. The content security policy allows no `blob:`.
+const sources = new Map();
+
+export const isPicture = file => /^image\/(png|jpeg|gif|webp)$/.test(file.type) && file.size <= bytesMax;
+export const sourceOf = name => sources.get(name) ?? "data:,";
+
+// Keeps an image that is given as a `data:` address. Returns its name, or nothing for any other address.
+export function takeSource(source, name) {
+  const type = source?.length < bytesMax * 1.4 && source.match(/^data:image\/(png|jpeg|gif|webp|bmp|avif);base64,[a-z\d+/]+=*$/i)?.[1];
+  if (!type) return;
+  name ??= `image-${String.fromCharCode(...crypto.getRandomValues(new Uint8Array(6)).map(byte => 97 + byte % 26))}.${type.replace("jpeg", "jpg")}`;
+  sources.set(name, source);
+  storeLarge(prefix + name, source);
+  return name;
+}
+
+export const takeFile = (file, name) => new Promise(done => {
+  const reading = Object.assign(new FileReader(), { onloadend: () => done(takeSource(reading.result, name)) });
+  reading.readAsDataURL(file);
+});
+
+export function namesIn(markdown) {
+  const names = [...markdown.matchAll(/!\[(?:\\.|[^\\[\]])*\]\(attachment:([^()\s]+)\)/g)].map(([, name]) => new URLSearchParams(`=${name.replaceAll("+", "%2B")}`).get(""));
+  return [...new Set(names)];
+}
+
+// Returns the image's address, if this browser has it.
+export async function load(name) {
+  const source = sources.get(name) ?? await stored(prefix + name);
+  if (source) sources.set(name, source);
+  return source;
+}
+
+export async function fileOf(name) {
+  const source = await load(name);
+  return source && new File([Uint8Array.from(atob(source.split(",")[1]), letter => letter.charCodeAt(0))], name);
+}
+
+async function dropUnused() {
+  const { true: pictures, false: drafts = [] } = Object.groupBy(await storedNames(), name => name.startsWith(prefix));
+  if (!pictures) return;
+  // A draft is JSON, which doubles the backslashes of its text.
+  const used = (await Promise.all(drafts.map(stored))).flatMap(draft => namesIn(draft?.replaceAll("\\\\", "\\") ?? ""));
+  for (const place of pictures) if (![...used, ...sources.keys()].includes(place.slice(prefix.length))) storeLarge(place, null);
+}
+if (reader) dropUnused();
