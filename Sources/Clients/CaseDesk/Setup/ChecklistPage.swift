@@ -10,7 +10,7 @@ struct ChecklistPage {
     private static let peopleMax = 8
 
     /// The settings as the section People reads them, with this page as the way back.
-    let data: SettingsData
+    let data: PeoplePages
     let mailboxes: ListMailboxesResponse
     let hasSamples: Bool
 
@@ -65,7 +65,12 @@ struct ChecklistPage {
             let text = t("Each email to it becomes a case, and your replies are sent from it.")
             return #"<p>\#(text)</p><div class="row">\#(links)</div>"#
         case .signature:
-            let fields = data.emailEditor.only("sender-name", "signature")
+            let email = EmailPages(
+                request: data.request,
+                settings: data.settings,
+                queues: data.queues
+            )
+            let fields = email.editor.only("sender-name", "signature")
             let form = form(fields, at: SettingsSection.email.path, t("Save"))
             // The preview is tall, so it waits for its turn.
             let text = t("Customers see them in every reply.")
@@ -74,7 +79,12 @@ struct ChecklistPage {
                 <summary class="button">\(t("Write a signature"))</summary>\(form)</details>
                 """
         case .publicAddress:
-            let fields = data.generalEditor.only("desk-address")
+            let general = GeneralPages(
+                request: data.request,
+                settings: data.settings,
+                queues: data.queues
+            )
+            let fields = general.editor.only("desk-address")
             return form(fields, at: SettingsSection.general.path, t("Use this address"))
         case .hours: return offer(SettingsSection.hours.summary(t), t("Set hours"), .hours)
         case .sla: return offer(SettingsSection.slas.summary(t), t("Set targets"), .slas)
@@ -88,12 +98,13 @@ struct ChecklistPage {
     }
 
     private var invitation: HTML {
-        let fields = data.editor(ofPerson: nil).only("name", "email")
+        let fields = data.editor(of: nil).only("name", "email")
         return form(fields, at: "\(SettingsSection.people.path)/new", t("Send invitation"))
     }
 
     /// Renders a part of a settings form. If it is refused, the whole form shows the error.
-    private func form(_ editor: some SettingsForm, at path: String, _ submit: String) -> HTML {
+    private func form<Subject>(_ editor: Editor<Subject>, at path: String, _ submit: String) -> HTML
+    {
         let form = editor.form(t)
         return form.html(
             action: data.url(path),
@@ -167,7 +178,7 @@ struct ChecklistPage {
             """
             <li class="row">\(Frame.face(person.title, isOurs: true))<b translate="no">\(person.title)</b>\
             <small class="cut" translate="no">\(person.email)</small><span>\(t.word(for: person.role))</span>\
-            <span class="push">\(SettingsData.signInState(data.tokens.filter { $0.principal == person.name }.map(\.kind), t))</span></li>
+            <span class="push">\(PeoplePages.signInState(data.tokens.filter { $0.principal == person.name }.map(\.kind), t))</span></li>
             """
         }
     }
@@ -215,7 +226,6 @@ extension Editor {
         }
         return Editor(
             subject: subject,
-            entry: entry,
             isNew: isNew,
             groups: kept,
             proposals: proposals

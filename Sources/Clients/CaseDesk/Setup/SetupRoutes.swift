@@ -3,19 +3,19 @@ import Hummingbird
 
 extension Area {
     /// A new desk's first steps: the samples and the checklist.
-    static let setup = Area(loads: ["Settings", "Setup"], routes: DeskRoutes.addSetup)
+    static let setup = Area(loads: ["Editor", "Settings", "Setup"], routes: DeskRoutes.addSetup)
 }
 
 extension DeskRoutes {
     fileprivate func addSetup(to router: DeskRouter) {
-        get(router, ChecklistPage.path, .people) { calls, data, _ in
-            var data = data
-            data.query["back"] = "\(ChecklistPage.path)#next"
+        staffPage(router, RouterPath(ChecklistPage.path)) { session, request, _ in
+            var calls = try self.calls(in: .people, session, request)
+            calls.request.query["back"] = "\(ChecklistPage.path)#next"
             let samples =
-                data.session.me.role == .supervisor
+                session.me.role == .supervisor
                 ? try await client.intake.samples(options: calls.options) : []
             let page = ChecklistPage(
-                data: data,
+                data: try await PeoplePages.load(calls),
                 mailboxes: try await client.mailboxes.list(options: calls.options),
                 hasSamples: !samples.isEmpty
             )

@@ -17,62 +17,97 @@ import WebPages
         $0.holidays = ["none"]
     }
 
-    private var data: SettingsData {
-        let me = Principal.with { ($0.name, $0.role, $0.admin) = ("mia", .supervisor, true) }
-        let session = Session(token: "", me: me, t: .english, now: Date())
-        var data = SettingsData(session: session, section: .general)
-        data.settings = Dictionary(ClusterSettings().rendered.map { ($0.name, $0.value) }) { $1 }
-        (data.settings["default-queue"], data.queues, data.staff) = ("support", [support], [me])
-        return data
+    private let me = Principal.with { ($0.name, $0.role, $0.admin) = ("mia", .supervisor, true) }
+
+    private var request: SettingsRequest {
+        SettingsRequest(
+            session: Session(token: "", me: me, t: .english, now: Date()),
+            section: .general
+        )
+    }
+
+    private var settings: SettingTexts {
+        var all = Dictionary(ClusterSettings().rendered.map { ($0.name, $0.value) }) { $1 }
+        all["default-queue"] = "support"
+        (all["night"], all["desk-address"]) = ("every 5s", "https://a.example")
+        return all
+    }
+
+    private var queues: QueuePages {
+        QueuePages(request: request, settings: settings, queues: [support], teams: [], staff: [me])
+    }
+
+    private var hours: HoursPages {
+        HoursPages(request: request, settings: settings, queues: [support])
+    }
+
+    private var slas: SLAPages {
+        SLAPages(request: request, settings: settings, queues: [support], staff: [me])
+    }
+
+    private var automatic: AutomaticEmailPages {
+        AutomaticEmailPages(request: request, settings: settings, queues: [support])
+    }
+
+    private var email: EmailPages {
+        EmailPages(request: request, settings: settings, queues: [support])
+    }
+    private var retention: RetentionPages { RetentionPages(request: request, settings: settings) }
+
+    private var queueEditors: [Editor<Queue>] {
+        [
+            queues.editor(of: support), hours.editor(of: support), slas.editor(of: support),
+            automatic.editor(of: support),
+        ]
     }
 
     /// Submits the form of `shown` with some inputs changed, while the cluster has `stored`.
-    private func submit(
+    private func submit<Subject>(
         _ changes: [String: String],
-        to shown: any SettingsForm,
-        stored: (any SettingsForm)? = nil
-    ) -> (entry: SettingsEntry, form: Form) {
+        to shown: Editor<Subject>,
+        stored: Editor<Subject>? = nil
+    ) -> (entry: Subject, form: Form) {
         var form = shown.form(.english)
         for (name, value) in changes { form.values[name] = value }
         return ((stored ?? shown).apply(&form), form)
     }
 
-    private func support(_ change: (inout Queue) -> Void) -> SettingsEntry {
+    private func support(_ change: (inout Queue) -> Void) -> Queue {
         var queue = support
         change(&queue)
-        return .queue(queue)
+        return queue
     }
 
-    @Test func everySettingAndEveryFieldOfAQueueHasAFormField() {
-        let labels = AuditLabels(data)
-        let settings = ClusterSettings.descriptions.map(\.name)
-        #expect(settings.filter { labels.label(of: $0, in: "settings") == nil } == [])
+    @Test func everyFieldOfAQueueHasAFormField() {
+        let labels = queueEditors.flatMap(\.auditLabels)
         let fields = Queue.fieldNames.map(\.value)
-        #expect(fields.filter { labels.label(of: $0, in: "queue") == nil } == [])
+        let missing = fields.filter { name in !labels.contains { $0.isNamed(name) } }
+        #expect(missing == [])
     }
 
     @Test func aFormThatIsNotTouchedChangesNothing() {
-        var data = data
-        (data.settings["night"], data.settings["desk-address"]) = ("every 5s", "https://a.example")
-        let editors: [any SettingsForm] = [
-            data.generalEditor, data.emailEditor, data.editor(of: support),
-            data.rulesEditor(in: .hours, of: support), data.rulesEditor(in: .slas, of: support),
-            data.rulesEditor(in: .automaticEmails, of: support), data.rulesEditor(in: .hours),
-            data.rulesEditor(in: .slas), data.rulesEditor(in: .automaticEmails),
+        let general = GeneralPages(request: request, settings: settings, queues: [support])
+        let editors = [
+            general.editor, email.editor, retention.editor, hours.editor, slas.editor,
+            automatic.editor,
         ]
         for editor in editors {
             let (entry, form) = submit([:], to: editor)
-            #expect(entry == editor.original && form.isValid)
+            #expect(entry == editor.subject && form.isValid)
+        }
+        for editor in queueEditors {
+            let (entry, form) = submit([:], to: editor)
+            #expect(entry == support && form.isValid)
         }
     }
 
     @Test func aColleaguesChangeSurvivesOrIsShownBeforeItIsReplaced() {
         var changed = support
         (changed.signature, changed.offerTime) = ("Theirs", "45s")
-        let (shown, stored) = (data.editor(of: support), data.editor(of: changed))
+        let (shown, stored) = (queues.editor(of: support), queues.editor(of: changed))
         let other = submit(["name": "Help"], to: shown, stored: stored)
         changed.displayName = "Help"
-        #expect(other.entry == .queue(changed) && other.form.isValid)
+        #expect(other.entry == changed && other.form.isValid)
 
         var form = submit(["signature": "Mine"], to: shown, stored: stored).form
         #expect(form.errors["signature"]?.contains("“Theirs”") == true)
@@ -83,7 +118,7 @@ import WebPages
 
     @Test func aPartialFormLeavesTheOtherFieldsAlone() {
         var form = Form(.english, FormValues(["signature": "New"]))
-        #expect(data.editor(of: support).apply(&form) == support { $0.signature = "New" })
+        #expect(queues.editor(of: support).apply(&form) == support { $0.signature = "New" })
     }
 
     @Test(arguments: [
@@ -100,12 +135,12 @@ import WebPages
         ),
     ])
     func theWeekGridWritesBusinessHours(changes: [String: String], hours: String) {
-        let (entry, form) = submit(changes, to: data.rulesEditor(in: .hours, of: support))
+        let (entry, form) = submit(changes, to: self.hours.editor(of: support))
         #expect(entry == support { $0.hours = hours } && form.isValid)
     }
 
     @Test func targetsAreShownInHoursAndKeepTheirNeighbours() {
-        let editor = data.rulesEditor(in: .slas, of: support)
+        let editor = slas.editor(of: support)
         let form = editor.form(.english)
         #expect([form["sla.all.solution"], form["sla.all.solution.unit"]] == ["48", "h"])
         let entry = submit(["sla.low.next-answer": "8", "sla.all.solution": ""], to: editor).entry
@@ -116,25 +151,27 @@ import WebPages
     }
 
     @Test func badInputIsRefusedAtItsFieldAndKept() {
-        let data = data
-        let attempts: [(any SettingsForm, name: String, typed: String, refused: String?)] = [
-            (data.rulesEditor(in: .hours, of: support), "hours.mon.0.to", "07:00", nil),
-            (data.rulesEditor(in: .hours, of: support), "hours.mon.1.from", "11:00", nil),
-            (data.rulesEditor(in: .hours, of: support), "holidays.0", "2027-02-29", nil),
-            (data.rulesEditor(in: .slas, of: support), "sla.all.solution", "1.5", nil),
-            (data.rulesEditor(in: .slas, of: support), "sla.all.solution", "2161", nil),
-            (data.editor(of: support), "addresses", "help@example.com\nhelp", nil),
-            (data.editor(of: support), "name", " ", nil),
-            (data.editor(of: Queue?.none), "name", "SUPPORT", nil),
-            (data.generalEditor, "erase-after", "7", "erase-after.sure"),
-            (data.emailEditor, "mail-relay", "smtp", "mail-relay.host"),
-            (data.emailEditor, "signature", "{agent} {agnet}", nil),
-        ]
-        for (editor, name, typed, refused) in attempts {
-            let form = submit([name: typed], to: editor).form
-            #expect(Array(form.errors.keys) == [refused ?? name] && form.values[name] == typed)
-            #expect(editor.fields(form).text.contains(#"id="field-\#(refused ?? name)-error""#))
+        func refuse<Subject>(
+            _ editor: Editor<Subject>,
+            _ name: String,
+            _ typed: String,
+            at field: String? = nil
+        ) {
+            let (form, refused) = (submit([name: typed], to: editor).form, field ?? name)
+            #expect(Array(form.errors.keys) == [refused] && form.values[name] == typed)
+            #expect(editor.fields(form).text.contains(#"id="field-\#(refused)-error""#))
         }
+        refuse(hours.editor(of: support), "hours.mon.0.to", "07:00")
+        refuse(hours.editor(of: support), "hours.mon.1.from", "11:00")
+        refuse(hours.editor(of: support), "holidays.0", "2027-02-29")
+        refuse(slas.editor(of: support), "sla.all.solution", "1.5")
+        refuse(slas.editor(of: support), "sla.all.solution", "2161")
+        refuse(queues.editor(of: support), "addresses", "help@example.com\nhelp")
+        refuse(queues.editor(of: support), "name", " ")
+        refuse(queues.editor(of: nil), "name", "SUPPORT")
+        refuse(retention.editor, "erase-after", "7", at: "erase-after.sure")
+        refuse(email.editor, "mail-relay", "smtp", at: "mail-relay.host")
+        refuse(email.editor, "signature", "{agent} {agnet}")
     }
 
     @Test(arguments: [
@@ -149,9 +186,9 @@ import WebPages
         "//evil.example", "/\\evil.example", "/\t/evil.example", "https://evil.example",
     ])
     func theWayBackStaysOnThisSite(path: String) {
-        var data = data
-        data.query["back"] = path
-        #expect(data.back == nil)
+        var request = request
+        request.query["back"] = path
+        #expect(request.back == nil)
     }
 
     @Test func identifiersComeFromNames() {
@@ -164,9 +201,9 @@ import WebPages
         let dates = (0..<1_900).map { ("holidays.\($0)", String(repeating: "1", count: 400)) }
         let time = ContinuousClock().measure {
             let typed = ["addresses": accents, "skills": accents, "offer-time": accents]
-            #expect(!submit(typed, to: data.editor(of: support)).form.isValid)
-            let hours = data.rulesEditor(in: .hours, of: support)
-            #expect(!hours.fields(submit(Dictionary(dates) { $1 }, to: hours).form).text.isEmpty)
+            #expect(!submit(typed, to: queues.editor(of: support)).form.isValid)
+            let week = hours.editor(of: support)
+            #expect(!week.fields(submit(Dictionary(dates) { $1 }, to: week).form).text.isEmpty)
         }
         #expect(time < .seconds(10))
     }

@@ -67,10 +67,14 @@ struct TextControl: Control {
 extension TextControl {
     static let senderName = TextControl(placeholders: ["{agent}", "{company}", "{queue}"])
     static let signature = TextControl(
-        kind: .paragraphs,
+        kind: .richText(RichText()),
         bytesMax: SystemLimits.signatureBytesMax,
         placeholders: senderName.placeholders
     )
+
+    static func placeholderHint(_ t: Language) -> String {
+        t("You can use \("{agent}"), \("{company}") and \("{queue}").")
+    }
 }
 
 struct Toggle: Control {
@@ -195,64 +199,22 @@ struct LineList: Control {
     }
 }
 
-/// The mail relay: an SMTP server, or a folder that gets the emails as files.
-struct RelayControl: Control {
-    private static let schemes = ["smtp", "smtps"]
-
-    func inputs(for stored: String, named name: String) -> [String: String] {
-        guard let scheme = Self.schemes.first(where: { stored.hasPrefix("\($0)://") }) else {
-            return [name: stored.isEmpty ? "" : "folder", "\(name).folder": stored]
-        }
-        var server = stored.dropFirst("\(scheme)://".count)
-        var inputs = [name: scheme]
-        if let at = server.lastIndex(of: "@") {
-            inputs["\(name).user"] = String(server[..<at])
-            server = server[at...].dropFirst()
-        }
-        if let colon = server.lastIndex(of: ":"), let port = UInt16(server[colon...].dropFirst()) {
-            inputs["\(name).port"] = "\(port)"
-            server = server[..<colon]
-        }
-        inputs["\(name).host"] = String(server)
-        return inputs
-    }
-
+/// A colour as `#rrggbb`, typed or picked. People copy it from a style guide, with or without `#`.
+struct ColourControl: Control {
     func stored(from form: inout Form, named name: String) -> String {
-        let t = form.t
-        guard Self.schemes.contains(form[name]) else {
-            guard !form[name].isEmpty else { return "" }
-            let folder = form.required("\(name).folder")
-            if !folder.hasPrefix("/") {
-                form.reject("\(name).folder", t("Enter a full path, which begins with /."))
-            }
-            return folder
+        let digits = form.required(name).lowercased().utf8.drop { $0 == UInt8(ascii: "#") }
+        let full = digits.count == 3 ? digits.flatMap { [$0, $0] } : Array(digits)
+        if full.count != 6 || !full.allSatisfy("0123456789abcdef".utf8.contains) {
+            form.reject(name, form.t("Enter a color such as \("#2257c4")."))
         }
-        let host = form.required("\(name).host")
-        if host.contains(where: { $0.isWhitespace || "/@".contains($0) }) {
-            form.reject("\(name).host", t("Enter a server name, such as mail.example.com."))
-        }
-        let usual = form[name] == "smtps" ? "465" : "587"
-        let port = NumberControl(1...65_535, empty: usual).stored(
-            from: &form,
-            named: "\(name).port"
-        )
-        let user = form["\(name).user"]
-        return "\(form[name])://\(user.isEmpty ? "" : "\(user)@")\(host):\(port)"
+        return "#" + String(decoding: full, as: UTF8.self)
     }
 
     func html(_ field: Field) -> HTML {
         var field = field
-        let (form, name, t) = (field.form, field.name, field.form.t)
-        field.kind = .select([
-            ("", t("No relay")), ("smtp", t("SMTP server with STARTTLS")),
-            ("smtps", t("SMTP server with TLS")), ("folder", t("A folder, for trying things out")),
-        ])
-        let secret = t("Each node reads the password from its --mail-secret-file.")
-        return """
-            \(field)<div data-relay="server">\(form.field("\(name).host", t("Server")))\
-            \(form.field("\(name).port", t("Port"), attributes: #"inputmode="numeric""#))\
-            \(form.field("\(name).user", t("User name"), hint: secret))</div>\
-            <div data-relay="folder">\(form.field("\(name).folder", t("Folder")))</div>
-            """
+        field.attributes = #"autocomplete="off" spellcheck="false""#
+        field.suffix =
+            #"<input type="color" data-picks="\#(field.name)" aria-label="\#(field.form.t("Pick a color"))">"#
+        return field.html
     }
 }

@@ -3,39 +3,12 @@ import Primitives
 import Translations
 import WebPages
 
-/// A thing that a form saves.
-enum SettingsEntry: Equatable {
-    case settings([String: String])
-    case queue(Queue)
-    case team(Team)
-    case principal(Principal)
-    case reply(SavedReply)
-    case field(CustomField)
-    case widget(Widget)
-    case trigger(Trigger)
-    case webhook(Webhook)
-}
-
-/// An ``Editor`` of any subject.
-protocol SettingsForm: Sendable {
-    var isNew: Bool { get }
-    /// The entry as it is stored, or the defaults of a new one.
-    var original: SettingsEntry { get }
-    /// The form as it first appears.
-    func form(_ t: Language) -> Form
-    /// Returns the entry with the user's changes. It must not be saved unless `form` stays valid.
-    func apply(_ form: inout Form) -> SettingsEntry
-    /// Puts the cluster's refusal beside the field that caused it.
-    func reject(_ error: CaseClientError, in form: inout Form)
-    func fields(_ form: Form) -> HTML
-}
-
 /// A form that changes some properties of a subject, and leaves all others as they are.
 ///
 /// A submission is merged with the stored subject, property by property. A property that the user
 /// did not touch keeps its stored value, even if a colleague has changed it meanwhile. One that both
 /// have changed is refused once, and shows the colleague's value.
-struct Editor<Subject: Sendable>: SettingsForm {
+struct Editor<Subject: Sendable>: Sendable {
     struct Group: Sendable {
         var title = ""
         /// True for properties that few teams need.
@@ -45,8 +18,8 @@ struct Editor<Subject: Sendable>: SettingsForm {
         var footer: HTML?
     }
 
+    /// The subject as it is stored, or the defaults of a new one.
     let subject: Subject
-    let entry: @Sendable (Subject) -> SettingsEntry
     var isNew = false
     let groups: [Group]
     /// Values that the form proposes in place of the stored ones, by the names of their fields.
@@ -54,9 +27,10 @@ struct Editor<Subject: Sendable>: SettingsForm {
     /// Checks and completes the changed subject, where one property depends on another.
     var finish: @Sendable (inout Subject, inout Form) -> Void = { _, _ in }
 
-    var original: SettingsEntry { entry(subject) }
     private var properties: [Property<Subject>] { groups.flatMap(\.properties) }
+    var auditLabels: [AuditLabel] { properties.map { AuditLabel($0) } }
 
+    /// The form as it first appears.
     func form(_ t: Language) -> Form {
         var form = Form(t)
         for property in properties { showStored(property, in: &form) }
@@ -64,7 +38,8 @@ struct Editor<Subject: Sendable>: SettingsForm {
         return form
     }
 
-    func apply(_ form: inout Form) -> SettingsEntry {
+    /// Returns the subject with the user's changes. It must not be saved unless `form` stays valid.
+    func apply(_ form: inout Form) -> Subject {
         var changed = subject
         for property in properties {
             let (typed, baseline) = (
@@ -84,9 +59,10 @@ struct Editor<Subject: Sendable>: SettingsForm {
             property.write(&changed, value)
         }
         finish(&changed, &form)
-        return entry(changed)
+        return changed
     }
 
+    /// Puts the cluster's refusal beside the field that caused it.
     func reject(_ error: CaseClientError, in form: inout Form) {
         let name = String(error.field.split(separator: ".").last?.prefix { $0 != "[" } ?? "")
         guard error.kind != .lastAdmin, let property = properties.first(where: { $0.isNamed(name) })

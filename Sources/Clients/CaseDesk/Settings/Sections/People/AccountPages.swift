@@ -1,0 +1,174 @@
+import CaseClient
+import CaseDirectory
+import CaseLabels
+import Hummingbird
+import Translations
+import WebPages
+
+/// The pages of a person or a program: its form, and its sign-in links, sessions and tokens.
+protocol AccountPages: EntryPages where Entry == Principal {
+    var queues: [Queue] { get }
+    /// People and programs.
+    var staff: [Principal] { get }
+    var tokens: [Token] { get }
+}
+
+extension AccountPages {
+    func page(of account: Principal) -> EditPage<Principal> {
+        entryPage(
+            account,
+            title: account.title,
+            remove: account.name == session.me.name ? nil : t("Remove \(account.title)"),
+            after: access(of: account)
+        )
+    }
+
+    /// Gives a new person an invitation, or a new program a token.
+    static func added(_ account: Principal, _ calls: SettingsCalls) async throws -> Response {
+        var (notice, isEmailed) = (HTML.nothing, false)
+        let error = try await DeskRoutes.failure {
+            guard !account.isProgram else {
+                return notice = try await calls.newToken(for: account.name)
+            }
+            (notice, isEmailed) = try await calls.invite(account, key: "")
+        }
+        if error != nil {
+            let (t, name) = (calls.t, account.title)
+            notice = SettingsPage.failure(
+                t("\(name) was added, but can't sign in yet. Open \(name) to try again.")
+            )
+        }
+        if isEmailed, let back = calls.request.back { return .redirect(to: back) }
+        return Response(try await load(calls).overview(notice: notice))
+    }
+
+    var principalName: Property<Principal> {
+        .displayName(t, read: { $0.title }, write: { $0.displayName = $1 })
+    }
+
+    func role(_ options: [Field.Option], hint: String) -> Property<Principal> {
+        Property(
+            name: "role",
+            label: t("Role"),
+            control: Choice(options: options, hasNames: false),
+            hint: hint,
+            read: { $0.role.label },
+            write: { $0.role = Role(label: $1) }
+        )
+    }
+
+    var workload: [Property<Principal>] {
+        let usual = SystemLimits.caseMaximumDefault
+        let known = queues.flatMap(\.skills) + staff.flatMap(\.skills)
+        return [
+            Property(
+                name: "maximum",
+                label: t("Most cases at a time"),
+                control: NumberControl(1...Int(SystemLimits.caseMaximumMax), empty: "0"),
+                hint: t("Automatic assignment stops there. Leave it empty for \(usual)."),
+                apiNames: ["case_maximum"],
+                read: { "\($0.maximum)" },
+                write: { $0.maximum = UInt32($1) ?? 0 }
+            ),
+            skills(t("Skills"), \.skills, known: known, hint: t("Queues can require them.")),
+        ]
+    }
+
+    private func access(of principal: Principal) -> HTML {
+        let fields: KeyValuePairs = ["key": key, "name": principal.name]
+        func button(_ label: String, _ step: String) -> HTML {
+            SettingsPage.button(label, action: url("/people/\(step)"), fields)
+        }
+        let held = tokens.filter { $0.principal == principal.name }
+            .sorted { $0.createdAtMs > $1.createdAtMs }
+        let rows = held.map { token -> [HTML] in
+            let revoke = SettingsPage.button(
+                t("Revoke"),
+                action: url("/people/revoke"),
+                ["name": principal.name, "id": token.tokenID],
+                look: "bare"
+            )
+            return [
+                "\(title(of: token.kind)) \(SettingsPage.name(token.name))",
+                Frame.time(token.createdAtMs),
+                token.expiresAtMs == 0 ? "\(t("Never"))" : Frame.time(token.expiresAtMs, .short),
+                revoke,
+            ]
+        }
+        let table = Table(
+            label: t("Sessions and tokens"),
+            columns: [
+                .init(title: t("Type")), .init(title: t("Created")), .init(title: t("Expires")),
+                .init(title: t("Revoke"), isNumber: true, isTitleHidden: true),
+            ],
+            rows: rows,
+            empty: t("There are no sessions or tokens.")
+        )
+        var buttons = principal.isProgram ? [] : [button(t("Create sign-in link"), "link")]
+        if !principal.email.isEmpty {
+            buttons.insert(button(t("Resend invitation"), "invite"), at: 0)
+        }
+        if held.count > 1, principal.name != session.me.name {
+            buttons.append(button(t("Revoke all"), "revoke"))
+        }
+        return """
+            <section class="apart"><h2>\(t("Sessions and tokens"))</h2><div class="buttons">\(buttons)</div>\
+            \(table)\(tokenForm(principal))</section>
+            """
+    }
+
+    private func tokenForm(_ principal: Principal) -> HTML {
+        let form = Form(t, FormValues(["lifetime": principal.isProgram ? "" : "30d"]))
+        return """
+            <details class="fold"><summary>\(Icon.down.html())\(t("New token for the API"))</summary>\
+            <form class="line" method="post" action="\(url("/people/token"))">\(Frame.hidden("name", principal.name))\
+            \(form.field("lifetime", t("Expires"), .select(TokenPages.lifetimes(t))))<button>\(t("Create token"))</button></form></details>
+            """
+    }
+
+    private func title(of kind: TokenKind?) -> String {
+        switch kind {
+        case .session: t("Browser session")
+        case .signIn: t("Sign-in link")
+        case .node: t("Token on a node's disk")
+        default: t("API token")
+        }
+    }
+}
+
+extension Principal {
+    /// True for AI agents and channels, which have tokens but no browser.
+    var isProgram: Bool { role == .aiAgent || role == .intake }
+
+    /// The form hides the fields that don't go with the chosen role, and the cluster refuses them.
+    mutating func dropValuesOfOtherRoles() {
+        if role?.hasTeams != true { (teams, admin) = ([], false) }
+        if role?.mayOwn != true { (skills, maximum, phones) = ([], 0, []) }
+        if role != .agent, role != .supervisor { emailNotifications = false }
+        if role != .aiAgent { queues = [] }
+    }
+}
+
+extension Principal: SettingsEntry {
+    static var auditSubject: String { "principal" }
+
+    func identifier(avoiding taken: Set<String>) -> String {
+        let taken = taken.union(["me", "system"])
+        guard !email.isEmpty else {
+            return SettingsCalls.identifier(displayName, or: "agent", taken)
+        }
+        return Principal.suggestedName(forEmail: email, displayName: displayName, taken: taken)
+    }
+
+    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
+        try await calls.directory.put(self, if: condition, options: calls.options)
+    }
+
+    static func remove(
+        _ name: String,
+        _ client: CaseClient,
+        _ options: CaseCallOptions
+    ) async throws {
+        try await client.directory.removePrincipal(name, options: options)
+    }
+}

@@ -1,0 +1,145 @@
+import CaseClient
+import CaseLabels
+import Translations
+import WebPages
+
+/// A webhook's failing events, its form, its signing secret and its latest deliveries.
+struct WebhookPage {
+    /// While a receiver is down, every shard has a failing event. They must not hide the form.
+    private static let failingMax = 3
+
+    let data: WebhookPages
+    let webhook: Webhook
+
+    private var t: Language { data.t }
+
+    var page: EditPage<Webhook> {
+        let remove = SettingsPage.confirmed(
+            t("Remove webhook"),
+            t("Events that wait are never sent. This can't be undone."),
+            data.removeButton(t("Remove \(webhook.name)"), for: webhook)
+        )
+        var page = data.entryPage(
+            webhook,
+            title: webhook.name,
+            remove: nil,
+            before: "\(state)\(failing)",
+            after: #"\#(secret)\#(latest)<section class="apart">\#(remove)</section>"#
+        )
+        page.saved = data.url(nil, ["name": webhook.name, "saved": "yes"])
+        page.actions = button(t("Send a test"), "test")
+        return page
+    }
+
+    private func button(
+        _ label: String,
+        _ step: String,
+        _ fields: KeyValuePairs<String, String> = [:],
+        look: String = ""
+    ) -> HTML {
+        SettingsPage.button(
+            label,
+            action: data.url("\(data.section.path)/\(step)", ["name": webhook.name]),
+            fields,
+            look: look
+        )
+    }
+
+    private var secret: HTML {
+        let replace = SettingsPage.confirmed(
+            t("Leaked secret"),
+            t(
+                "The old secret stops working at once. Events that the receiver refuses wait until it has the new one."
+            ),
+            button(
+                t("Replace secret"),
+                "secret",
+                ["replaces": "\(webhook.secretRenewedAtMs)"],
+                look: "danger"
+            )
+        )
+        return """
+            <section class="apart"><h2>\(t("Signing secret"))</h2>\
+            <p class="soft">\(t("With it, the receiver can verify that an event comes from you."))</p>\
+            \(button(t("Show secret"), "secret"))\(replace)</section>
+            """
+    }
+
+    private var state: HTML {
+        let count = Int(clamping: data.deliveries.waiting)
+        let lines = [
+            webhook.paused ? t("This webhook is paused, and sends no events.") : nil,
+            count > 0
+                ? t("\(count) change is waiting.", "\(count) changes are waiting.", count: count)
+                : nil,
+            data.settings["desk-address"] == ""
+                ? t(
+                    "Events have no link to their case until you enter the public address under General."
+                ) : nil,
+        ].compactMap { $0 }
+        return lines.isEmpty
+            ? .nothing : #"<p class="callout">\#(lines.joined(separator: " "))</p>"#
+    }
+
+    private var failing: HTML {
+        let events = data.deliveries.failing
+        guard !events.isEmpty else {
+            return webhook.problem.isEmpty
+                ? .nothing
+                : SettingsPage.failure(t("No events are sent."), because: webhook.problem)
+        }
+        let table = Table(
+            label: t("Failing events"),
+            columns: columns + [.init(title: t("Actions"), isNumber: true, isTitleHidden: true)],
+            rows: events.prefix(Self.failingMax).map {
+                let skip = button(
+                    t("Skip this event"),
+                    "skip",
+                    ["event": $0.eventID],
+                    look: "danger"
+                )
+                return row($0) + [
+                    SettingsPage.confirmed(t("Skip"), t("It will never be sent."), skip)
+                ]
+            }
+        )
+        let rest = events.count - Self.failingMax
+        let more: HTML? = rest > 0 ? #"<p class="soft">\#(t("\(rest) more"))</p>"# : nil
+        return """
+            <section><h2>\(t("Failing events"))</h2>\
+            <p class="soft">\(t("They are tried again at least once a minute, and later events wait behind them."))</p>\(table)\(more)</section>
+            """
+    }
+
+    private var latest: HTML {
+        let table = Table(
+            label: t("Latest deliveries"),
+            columns: columns,
+            rows: data.deliveries.latest.map(row),
+            empty: t("Nothing has been sent yet.")
+        )
+        return
+            #"<section class="apart"><h2>\#(t("Latest deliveries"))</h2>\#(table)</section>"#
+    }
+
+    private var columns: [Table.Column] {
+        [t("Event"), t("Result"), t("Time")].map { Table.Column(title: $0) }
+    }
+
+    private func row(_ delivery: WebhookDelivery) -> [HTML] {
+        let title = WebhookEventType(rawValue: delivery.type)?.title(t) ?? t("Test event")
+        let number = delivery.caseNumber == .zero ? "" : delivery.caseNumber.description
+        let ids = [number, delivery.eventID].filter { !$0.isEmpty }.joined(
+            separator: " · "
+        )
+        let (look, result, words) =
+            delivery.problem.isEmpty
+            ? ("fine", t("Delivered"), "HTTP \(delivery.status)")
+            : ("late", t("Attempt \(delivery.attempt) failed"), delivery.problem)
+        return [
+            #"\#(title)<small translate="no">\#(ids)</small>"#,
+            #"<span class="\#(look)">\#(result)</span><small lang="en" translate="no">\#(words)</small>"#,
+            Frame.time(delivery.at),
+        ]
+    }
+}

@@ -1,0 +1,245 @@
+import CaseClient
+import CaseDirectory
+import CaseLabels
+import Hummingbird
+import Translations
+import WebPages
+
+extension SettingsSection {
+    static let webhooks = SettingsSection(
+        "webhooks",
+        in: .apps,
+        title: Phrase("Webhooks"),
+        summary: Phrase(
+            "A webhook tells another system, such as a CRM or a chat room, when a case changes."
+        ),
+        WebhookPages.self
+    )
+}
+
+/// The webhooks, which can also be tested, and have secrets and deliveries.
+struct WebhookPages: EntryPages {
+    var request: SettingsRequest
+    let settings: SettingTexts
+    let staff: [Principal]
+    let webhooks: [Webhook]
+    /// The deliveries of the webhook that the URL names.
+    var deliveries = WebhookDeliveries()
+
+    static func load(_ calls: SettingsCalls) async throws -> Self {
+        let (api, options) = (calls.client.webhooks, calls.options)
+        var pages = try await Self(
+            request: calls.request,
+            settings: calls.settings(),
+            staff: calls.staff(),
+            webhooks: api.list(options: options)
+        )
+        if let name = pages.entry?.name {
+            pages.deliveries = try await api.deliveries(of: name, options: options)
+        }
+        return pages
+    }
+
+    var entries: [Webhook] { webhooks }
+    var addLabel: String { t("Add webhook") }
+
+    var list: HTML {
+        table(
+            [t("Name"), t("Status"), t("URL")],
+            webhooks.map { webhook in
+                let (look, state) =
+                    webhook.paused
+                    ? ("soft", t("Paused"))
+                    : webhook.problem.isEmpty ? ("fine", t("On")) : ("late", t("Failing"))
+                return [
+                    link(webhook.name, .webhooks, webhook.name),
+                    #"<span class="\#(look)">\#(state)</span>"#,
+                    SettingsPage.name(WebAddress(webhook.url)?.origin ?? ""),
+                ]
+            },
+            empty: t("There are no webhooks yet.")
+        ).html
+    }
+
+    func page(of webhook: Webhook) -> EditPage<Webhook> {
+        WebhookPage(data: self, webhook: webhook).page
+    }
+
+    static func added(_ webhook: Webhook, _ calls: SettingsCalls) async throws -> Response {
+        .redirect(to: calls.url(nil, ["name": webhook.name, "saved": "yes"]))
+    }
+
+    func editor(of webhook: Webhook?) -> Editor<Webhook> {
+        let name = Property<Webhook>("name", t("Name"), TextControl(isRequired: true), \.name)
+        let paused = Property<Webhook>(
+            "paused",
+            t("Paused"),
+            \.paused,
+            hint: t("Events wait, and are sent when you turn this off.")
+        )
+        return Editor(
+            subject: webhook ?? Webhook(),
+            isNew: webhook == nil,
+            groups: [
+                .init(
+                    properties: webhook == nil
+                        ? [name] + webhookProperties : webhookProperties + [paused]
+                )
+            ],
+            finish: { $1.rejectDuplicate($0.name, was: webhook?.name, among: webhooks.map(\.name)) }
+        )
+    }
+
+    private var webhookProperties: [Property<Webhook>] {
+        let accounts = staff.filter { $0.role != .admin && $0.role != .intake }.map {
+            ($0.name, $0.title)
+        }
+        return [
+            Property(
+                "url",
+                t("URL"),
+                TextControl(
+                    kind: .line("url"),
+                    bytesMax: SystemLimits.urlBytesMax,
+                    isRequired: true
+                ),
+                \.url,
+                refusals: [
+                    .invalid: t("Enter a link such as \("https://crm.example.com/events")."),
+                    .invalidRequest: settings["private-webhooks"] == "on"
+                        ? t(
+                            "This address is invalid, link-local or reserved. Webhooks can't use it."
+                        )
+                        : t(
+                            "This is not a public address. To allow private networks, open Settings → Security."
+                        ),
+                ]
+            ),
+            Property(
+                "events",
+                t("Events"),
+                Choices(options: WebhookEventType.allCases.map { ($0.rawValue, $0.title(t)) }),
+                \.events,
+                hint: t("Choose none to get all.")
+            ),
+            Property(
+                "principal",
+                t("Account"),
+                Choice(options: [("", t("None: all cases, and everybody's changes"))] + accounts),
+                \.principal,
+                hint: t(
+                    "Only the cases that it may see are sent, and not its own changes. Choose the account of the receiver's API token, if it has one."
+                )
+            ),
+            Property(
+                "text-only",
+                t("Send only one line of text, for a chat room"),
+                \.textOnly,
+                hint: t(
+                    "Otherwise the receiver gets the case, its new messages and internal notes."
+                )
+            ),
+        ]
+    }
+
+    var auditLabels: [AuditLabel] {
+        editor(of: Webhook()).auditLabels + [AuditLabel("last_skipped", t("Event"))]
+    }
+
+    static func sentence(_ said: AuditSentence) -> HTML? {
+        let (t, who, what) = (said.t, said.who, said.what)
+        if said.field == "last_skipped" {
+            return t.markup("\(who) skipped an event of the webhook \(what).")
+        }
+        return said.choose(
+            added: t.markup("\(who) added the webhook \(what)."),
+            removed: t.markup("\(who) removed the webhook \(what)."),
+            changed: said.change.isNewSigningKey
+                ? t.markup("\(who) replaced the signing secret of the webhook \(what).")
+                : t.markup("\(who) changed the webhook \(what).")
+        )
+    }
+
+    // MARK: Routes
+
+    static func add(_ routes: SectionRoutes) {
+        addEntries(routes)
+        addStep(routes, "/test") { page, calls, _ in
+            let t = calls.t
+            let delivery = try await calls.client.webhooks.test(
+                page.webhook.name,
+                options: calls.options
+            )
+            return delivery.problem.isEmpty
+                ? SettingsPage.success(t("The test arrived at the saved URL."))
+                : SettingsPage.failure(
+                    t("The test of the saved URL failed."),
+                    because: delivery.problem
+                )
+        }
+        addStep(routes, "/secret") { page, calls, form in
+            // A reload of the page must not replace a secret that the receiver now uses.
+            let (t, renew) = (calls.t, form["replaces"] == "\(page.webhook.secretRenewedAtMs)")
+            let secret = try await calls.client.webhooks.secret(
+                of: page.webhook.name,
+                renew: renew,
+                options: calls.options
+            )
+            return SettingsPage.secret(secret, t("Signing secret"), copy: t("Copy secret"), t)
+        }
+        addStep(routes, "/skip") { page, calls, form in
+            let (t, event) = (calls.t, form["event"])
+            guard page.data.deliveries.failing.contains(where: { $0.eventID == event }) else {
+                return SettingsPage.success(t("The event is no longer failing."))
+            }
+            try await calls.client.webhooks.skip(
+                event,
+                of: page.webhook.name,
+                options: calls.options
+            )
+            return SettingsPage.success(t("The event was skipped."))
+        }
+    }
+
+    /// Adds a button's route, which shows the notice of `step` on the webhook's page.
+    private static func addStep(
+        _ routes: SectionRoutes,
+        _ suffix: String,
+        _ step: @escaping @Sendable (WebhookPage, SettingsCalls, FormValues) async throws -> HTML
+    ) {
+        routes.get(suffix) { calls, _ in
+            .redirect(to: calls.url(nil, ["name": calls.query["name"]]))
+        }
+        routes.post(suffix) { calls, form in
+            let before = try await load(calls)
+            let page = WebhookPage(data: before, webhook: try DeskRoutes.found(before.entry))
+            var notice = HTML.nothing
+            let error = try await DeskRoutes.failure { notice = try await step(page, calls, form) }
+            if let error {
+                notice = SettingsPage.failure(calls.t.refusal(error), because: error.message)
+            }
+            var after = try await load(calls)
+            // The step may have ended the problem that the banner had.
+            after.request = try await calls.requestWithStatus()
+            return Response(try after.namedPage().html(notice: notice), after: error)
+        }
+    }
+}
+
+extension Webhook: SettingsEntry {
+    static var auditSubject: String { "webhook" }
+    /// The audit log keeps neither a webhook's URL nor its secret.
+    static var isRestorable: Bool { false }
+
+    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
+        try await calls.client.webhooks.put(self, if: condition, options: calls.options)
+    }
+
+    static func remove(
+        _ name: String,
+        _ client: CaseClient,
+        _ options: CaseCallOptions
+    ) async throws {
+        try await client.webhooks.remove(name, options: options)
+    }
+}
