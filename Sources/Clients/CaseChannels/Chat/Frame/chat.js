@@ -160,13 +160,13 @@ export class Chat {
     const chat = read("chat");
     if (!chat) return;
     const result = await insist("end", chat.token);
-    if (result.status === 200) this.#close(chat, "ended");
-    else if (result.status !== 401) complain(result.error);
-    else {
+    if (result.status === 401) {
       await this.lost({ ...result, token: chat.token });
       if (read("chat")) return this.#end();
-    }
-    this.#show();
+    } else if (result.status !== 200) return complain(result.error);
+    this.#close(chat, "ended");
+    this.#isGone = true;
+    this.gone(true);
   }
 
   // The cluster may have masked a card number in the line.
