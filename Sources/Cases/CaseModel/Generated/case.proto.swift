@@ -109,6 +109,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var entryCount: UInt64
         internal var auditHead: SHA256Digest
         internal var survey: Survey?
+        internal var isSurveyOutdated: Bool
         internal var alsoFor: [QueueFacts]
         internal var ownedSince: Timestamp?
         internal var waitsSince: Timestamp?
@@ -198,6 +199,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             entryCount: UInt64 = 0,
             auditHead: SHA256Digest = .zero,
             survey: Survey? = nil,
+            isSurveyOutdated: Bool = false,
             alsoFor: [QueueFacts] = [],
             ownedSince: Timestamp? = nil,
             waitsSince: Timestamp? = nil,
@@ -286,6 +288,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.entryCount = entryCount
             self.auditHead = auditHead
             self.survey = survey
+            self.isSurveyOutdated = isSurveyOutdated
             self.alsoFor = alsoFor
             self.ownedSince = ownedSince
             self.waitsSince = waitsSince
@@ -325,6 +328,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(310, self.isWithSupervisor)
             writer.repeated(240, self.mentions)
+            writer.plain(232, self.isSurveyOutdated)
             writer.repeated(191, self.milestones)
             writer.optional(190, self.assistance)
             writer.plain(171, self.hasAIAnswer)
@@ -498,6 +502,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.hasAIAnswer = try reader.plain(171)
             self.assistance = try reader.optional(190)
             self.milestones = try reader.repeated(191)
+            self.isSurveyOutdated = try reader.plain(232)
             self.mentions = try reader.repeated(240)
             self.isWithSupervisor = try reader.plain(310)
         }
@@ -556,6 +561,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.entryCount == right.entryCount else { return false }
             guard left.auditHead == right.auditHead else { return false }
             guard left.survey == right.survey else { return false }
+            guard left.isSurveyOutdated == right.isSurveyOutdated else { return false }
             guard left.alsoFor == right.alsoFor else { return false }
             guard left.ownedSince == right.ownedSince else { return false }
             guard left.waitsSince == right.waitsSince else { return false }
@@ -866,10 +872,16 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.auditHead }
         _modify { Box.makeUnique(&box); yield &box.value.auditHead }
     }
-    /// The requester's feedback after the case ended.
+    /// The requester's latest rating.
     package var survey: Survey? {
         get { box.value.survey }
         _modify { Box.makeUnique(&box); yield &box.value.survey }
+    }
+    /// True if the case was reopened, or got another customer, after `survey`. That rating counts until
+    /// it is replaced, but the customer no longer sees it, and is asked again.
+    package var isSurveyOutdated: Bool {
+        get { box.value.isSurveyOutdated }
+        _modify { Box.makeUnique(&box); yield &box.value.isSurveyOutdated }
     }
     /// Other teams' queues that the customer's first message was also sent to. While the case is new,
     /// the agents of those teams may read it and move it to their own queue.
@@ -1111,6 +1123,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         entryCount: UInt64 = 0,
         auditHead: SHA256Digest = .zero,
         survey: Survey? = nil,
+        isSurveyOutdated: Bool = false,
         alsoFor: [QueueFacts] = [],
         ownedSince: Timestamp? = nil,
         waitsSince: Timestamp? = nil,
@@ -1146,7 +1159,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         milestones: [Milestone] = [],
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, isSurveyOutdated: isSurveyOutdated, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -95,7 +95,8 @@ struct CommandContext {
         case .linkFromFollowUp, .linkByStaff:
             try checkLink(byFollowUp: rule == .linkFromFollowUp)
         case .once:
-            guard record.survey == nil else { throw .alreadyDone(action: command.action.name) }
+            guard record.survey != nil, !record.isSurveyOutdated else { return }
+            throw .alreadyDone(action: command.action.name)
         case .unread:
             guard record.isUnread else { throw .alreadyDone(action: command.action.name) }
         case .notAlertedYet:

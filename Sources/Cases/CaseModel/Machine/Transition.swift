@@ -128,7 +128,7 @@ package struct Transition: Hashable, Sendable {
         case linkFromFollowUp
         /// Staff may add this kind of link between two cases.
         case linkByStaff
-        /// The action has not been performed on this case before.
+        /// The customer has not rated the case's latest resolution.
         case once
         /// Staff have not yet read the comment that the customer added when accepting the solution.
         case unread

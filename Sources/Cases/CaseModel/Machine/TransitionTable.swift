@@ -91,6 +91,7 @@ extension CaseMachine {
         Row([.deleted], .erase, by: .supervisor, to: .same, guards: [.notErased]),
         Row([.deleted], .erase, by: .system, to: .same, guards: [.notErased, .trashTimeOver]),
         Row([.archived], .erase, by: .system, to: .status(.deleted)),
+        Row([.resolved], .submitSurvey, by: [.requester, .link], to: .same),
         Row(ended, .submitSurvey, by: [.requester, .link], to: .same, guards: [.notMerged, .once]),
         Row(ended, .markRead, by: [.teamAgent, .owner, .supervisor], to: .same, guards: [.unread]),
     ]

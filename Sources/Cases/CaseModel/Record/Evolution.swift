@@ -163,6 +163,7 @@ extension CaseRecord {
             reopenWindow = TimeSpan(milliseconds: closeAt.rawValue - instant.rawValue)
         case .reopened:
             reopenCount += 1
+            isSurveyOutdated = survey != nil
             isSolutionAnswered = false
         case .fieldChanged(let name, _, let value):
             if actor.role == .requester { moved?.endWait() }
@@ -173,7 +174,7 @@ extension CaseRecord {
         case .linked(let link):
             links.append(link)
         case .surveySubmitted(let word):
-            survey = word
+            (survey, isSurveyOutdated) = (word, false)
         case .senderMarked(let sender):
             mark(sender)
         case .reviewed(let latest):
@@ -236,6 +237,7 @@ extension CaseRecord {
             // The former customer's words, and the people whom they copied, are not the new one's.
             publicAfter = entryCount
             isTitleInternal = true
+            isSurveyOutdated = survey != nil
             copies = []
             if lastMessage?.isCustomers == true { lastMessage = nil }
         case .fieldChanged(FieldName.title, _, _): isTitleInternal = false
@@ -451,7 +453,7 @@ extension CaseRecord {
         firstWorker = nil
         parkedReason = nil
         pendingReason = nil
-        survey = nil
+        (survey, isSurveyOutdated) = (nil, false)
         review = nil
         calls = nil
         assistance = nil

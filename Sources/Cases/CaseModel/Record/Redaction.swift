@@ -107,6 +107,7 @@ extension CaseRecord {
         // A stranger may be reading, and staff may have filled in a real customer's details.
         if isUnverified { shown.requester = Requester(principal: PrincipalID("")) }
         shown.title = publicTitle
+        if isSurveyOutdated { shown.survey = nil }
         shown.chat = chat?.customerFields
         // The customer may know that it is their turn, but not who else the case waits for.
         if pendingReason == .requester { shown.pendingReason = .requester }

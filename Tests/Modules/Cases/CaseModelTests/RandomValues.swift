@@ -255,6 +255,7 @@ struct RandomValues {
         record.entryCount = number()
         record.auditHead = digest()
         record.survey = maybe { $0.survey() }
+        record.isSurveyOutdated = flag()
         record.alsoFor = list { $0.queueFacts() }
         record.ownedSince = maybe { $0.time() }
         record.waitsSince = maybe { $0.time() }

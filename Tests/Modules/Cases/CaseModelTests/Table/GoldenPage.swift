@@ -300,6 +300,7 @@ enum GoldenPage {
           assign-to-me        A>open S>open
           accept-solution     R>closed
           reject-solution     R>open
+          submit-survey       R=
           reopen              A>open O>open B>open S>open
           close-by-timer      SYS>closed
           withdraw            R>closed

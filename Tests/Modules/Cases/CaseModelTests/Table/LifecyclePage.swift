@@ -205,7 +205,7 @@ enum LifecyclePage {
         case .notMerged: "Unless a merge closed it."
         case .replyWaits: "Unless it has become a draft. It then acts as a reply or a solution."
         case .hasScheduledReply: "It stays as a draft, unless it is discarded."
-        case .once: "Once."
+        case .once: "Unless this resolution has been rated."
         case .notAlertedYet: "Once for each reason."
         case .undoesSpam: "For ten minutes after Spam."
         case .suspended: "Only if it is suspended."
