@@ -93,7 +93,7 @@ KEYS = {
     "SavedView": "name shared statuses priority queue? owner? tag? channel words? order",
     "Article.whole": "name title language? public=is_public automatic=is_automatic version changed_by? changed_at questions text",
     "Article": "name title language? public=is_public automatic=is_automatic version changed_by? changed_at question_count text_bytes",
-    "Widget": "name queue sites colour greeting? privacy_link? key_made_at",
+    "Widget": "name queue sites greeting? privacy_link? key_made_at",
     "CustomField": "name display_name? kind choices position",
     "Trigger": """position name disabled from to channels words header? header_value? companies outside_hours queue? priority? tags
         fields acknowledgement? no_acknowledgement no_ai_agent trash""",

@@ -28,6 +28,7 @@ extension UndoCustomerMergeRequest: KeyedRequest {}
 extension SamplesRequest: KeyedRequest {}
 extension SetSettingRequest: KeyedRequest {}
 extension SetSettingsRequest: KeyedRequest {}
+extension SetLogoRequest: KeyedRequest {}
 extension UpgradeRequest: KeyedRequest {}
 extension SetPresenceRequest: KeyedRequest {}
 extension SetEmailNotificationsRequest: KeyedRequest {}

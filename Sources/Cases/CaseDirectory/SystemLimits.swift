@@ -60,7 +60,7 @@ package enum SystemLimits {
     package static let choicesBytesMax = 4_096
     /// The highest position of a custom field.
     package static let fieldPositionMax: UInt32 = 1_000
-    /// The maximum number of widgets. The script that sites load has the colour of each.
+    /// The maximum number of widgets. The script that sites load has a hash of each name.
     package static let widgetsMax = 50
     /// The maximum number of webhooks. The coordinator reads every change once for each.
     package static let webhooksMax = 20

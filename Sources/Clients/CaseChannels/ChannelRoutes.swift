@@ -37,6 +37,7 @@ package struct ChannelRoutes: Sendable {
         addChat(open)
         addForm(open)
         addHelp(open)
+        addBrand(open)
         addCalls(open)
     }
 

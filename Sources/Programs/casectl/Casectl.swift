@@ -57,7 +57,7 @@ struct Casectl: AsyncParsableCommand {
                     TriggerCommand.self, SenderCommand.self, ArticleCommand.self,
                     AssistantCommand.self,
                     TokenCommand.self, WebhookCommand.self,
-                    SettingsCommand.self,
+                    SettingsCommand.self, BrandCommand.self,
                     AuditCommand.self,
                 ]
             ),

@@ -20,6 +20,7 @@ package enum RequestLimits {
     package static let articleBytesMax = 16384
     package static let tokenBytesMax = 16384
     package static let textBytesMax = 262144
+    package static let logoBytesMax = 262144
     package static let recordBytesMax = 1048576
     package static let fileBytesMax = 26214400
     package static let mailBytesMax = 37748736
@@ -140,6 +141,14 @@ extension BlockedSenderRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.size(self.sender.utf8.count, "sender", max: 320)
+    }
+}
+
+extension Brand {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.color.utf8.count, "color", max: 320)
+        try LimitCheck.size(self.logo.utf8.count, "logo", max: 2048)
+        try LimitCheck.size(self.website.utf8.count, "website", max: 2048)
     }
 }
 
@@ -596,6 +605,7 @@ extension Principal {
         try LimitCheck.items(self.skills.count, "skills", max: 32)
         try LimitCheck.sizes(self.skills, "skills", max: 320) { $0.utf8.count }
         try LimitCheck.size(self.centre.utf8.count, "centre", max: 320)
+        try LimitCheck.message(self.brand, "brand")
         try LimitCheck.size(self.draftKey.count, "draft_key", max: 16384)
         try LimitCheck.size(self.switchedBy.utf8.count, "switched_by", max: 320)
         try LimitCheck.time(self.switchedAtMs, "switched_at")
@@ -917,6 +927,13 @@ extension SetEmailNotificationsRequest {
     }
 }
 
+extension SetLogoRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.size(self.content.count, "content", max: 262144)
+    }
+}
+
 extension SetPreferencesRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
@@ -1163,7 +1180,6 @@ extension Widget {
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
         try LimitCheck.items(self.sites.count, "sites", max: 32)
         try LimitCheck.sizes(self.sites, "sites", max: 320) { $0.utf8.count }
-        try LimitCheck.size(self.colour.utf8.count, "colour", max: 320)
         try LimitCheck.size(self.greeting.utf8.count, "greeting", max: 1024)
         try LimitCheck.size(self.privacyLink.utf8.count, "privacy_link", max: 1024)
         try LimitCheck.time(self.keyMadeAtMs, "key_made_at")

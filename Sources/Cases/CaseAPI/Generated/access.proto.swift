@@ -21,10 +21,13 @@ public struct WelcomeResponse: Hashable, Sendable, CallMessage {
     public var emailsLinks: Bool = false
     /// True until the first account is added.
     public var awaitsSetup: Bool = false
+    /// The company's color, logo and website.
+    public var brand: Brand = .init()
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(4, self.brand)
         writer.plain(3, self.awaitsSetup)
         writer.plain(2, self.emailsLinks)
         writer.plain(1, self.company)
@@ -34,9 +37,10 @@ public struct WelcomeResponse: Hashable, Sendable, CallMessage {
         self.company = try reader.plain(1)
         self.emailsLinks = try reader.plain(2)
         self.awaitsSetup = try reader.plain(3)
+        if let value: Brand = try reader.optional(4) { self.brand = value }
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "company", 2: "emails_links", 3: "awaits_setup"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "company", 2: "emails_links", 3: "awaits_setup", 4: "brand"] }
 }
 
 /// A request to create the first account.

@@ -201,7 +201,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         ///
         /// The email is kept as an internal note. Replies come back into the case; the customer sees neither.
         case forward(ForwardAction)
-        /// As the customer, rate a closed case. Works once.
+        /// As the customer, rate a resolved or closed case. The rating can be changed until the case closes.
         case submitSurvey(Survey)
         /// Offer an unassigned case to an agent.
         case assign(AgentAction)
@@ -1487,8 +1487,9 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
     /// The number of a reply's history entry. 0 selects the latest reply. The call works also if no
     /// email was sent because none is set up.
     public var number: UInt64 = 0
-    /// Values for the settings `centre-name`, `sender-name`, `signature`, `language` and
-    /// `satisfaction-question`. A signature given here also replaces a person's or a queue's own.
+    /// Values for the settings `centre-name`, `brand-color`, `website`, `sender-name`, `signature`,
+    /// `language` and `satisfaction-question`. A signature given here also replaces a person's or a
+    /// queue's own.
     public var settings: [NamedValue] = []
     /// The queue of the sample reply. Empty selects the default queue.
     public var queue: String = ""

@@ -148,6 +148,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var maximum: UInt32 = 0
         internal var skills: [String] = []
         internal var centre: String = ""
+        internal var brand: Brand?
         internal var draftKey: [UInt8] = []
         internal var takesCases: Bool = false
         internal var switchedBy: String = ""
@@ -167,6 +168,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(241, self.language)
             writer.plain(240, self.emailNotifications)
+            writer.optional(232, self.brand)
             writer.plain(226, self.signature)
             writer.optional(80, self.setup)
             writer.plain(52, self.sessionRenewedUntilMs)
@@ -216,6 +218,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
             self.sessionRenewedUntilMs = try reader.plain(52)
             self.setup = try reader.optional(80)
             self.signature = try reader.plain(226)
+            self.brand = try reader.optional(232)
             self.emailNotifications = try reader.plain(240)
             self.language = try reader.plain(241)
         }
@@ -287,6 +290,12 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     public var centre: String {
         get { box.value.centre }
         _modify { Box.makeUnique(&box); yield &box.value.centre }
+    }
+    /// The company's color, logo and website. Only the `Me` call sets this field, and only for a
+    /// requester.
+    public var brand: Brand? {
+        get { box.value.brand }
+        _modify { Box.makeUnique(&box); yield &box.value.brand }
     }
     /// A stable 32-byte key unique to this person. The browser encrypts their unsent drafts with it,
     /// because other people may share the browser. Only the `Me` call sets this field.
@@ -375,7 +384,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language", 226: "signature"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "role", 3: "display_name", 4: "teams", 5: "queues", 6: "addresses", 7: "phones", 8: "presence", 9: "only_case", 10: "maximum", 11: "skills", 12: "centre", 232: "brand", 20: "draft_key", 21: "takes_cases", 22: "switched_by", 23: "switched_at", 24: "restore_stage", 30: "problems", 50: "admin", 51: "email", 52: "session_renewed_until", 80: "setup", 240: "email_notifications", 241: "language", 226: "signature"] }
 }
 
 /// No options yet.
@@ -1308,8 +1317,6 @@ public struct Widget: Hashable, Sendable, CallMessage {
     /// The sites that may show the widget, at most 32: `https://shop.example.com`, with a port if it
     /// has one, or `https://*.example.com`. A bare host means `https://`, and a path is left out.
     public var sites: [String] = []
-    /// The brand colour as `#rrggbb`. Empty selects a blue.
-    public var colour: String = ""
     /// The text above the conversation, at most 1,024 bytes. Empty selects a default.
     public var greeting: String = ""
     /// The privacy policy, an `http` or `https` URL. May be empty.
@@ -1323,7 +1330,6 @@ public struct Widget: Hashable, Sendable, CallMessage {
         writer.plain(7, self.keyMadeAtMs)
         writer.plain(6, self.privacyLink)
         writer.plain(5, self.greeting)
-        writer.plain(4, self.colour)
         writer.repeated(3, self.sites)
         writer.plain(2, self.queue)
         writer.plain(1, self.name)
@@ -1333,13 +1339,12 @@ public struct Widget: Hashable, Sendable, CallMessage {
         self.name = try reader.plain(1)
         self.queue = try reader.plain(2)
         self.sites = try reader.repeated(3)
-        self.colour = try reader.plain(4)
         self.greeting = try reader.plain(5)
         self.privacyLink = try reader.plain(6)
         self.keyMadeAtMs = try reader.plain(7)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "queue", 3: "sites", 4: "colour", 5: "greeting", 6: "privacy_link", 7: "key_made_at"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "queue", 3: "sites", 5: "greeting", 6: "privacy_link", 7: "key_made_at"] }
 }
 
 /// Adds or replaces a widget.
@@ -2175,6 +2180,7 @@ package enum DirectoryMethods {
     package static let removeWidget = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveWidget")
     package static let listWidgets = ProtocolMethod<ListDirectoryRequest, ListWidgetsResponse>(path: "/casecluster.v1.Directory/ListWidgets")
     package static let newSigningKey = ProtocolMethod<NewSigningKeyRequest, NewSigningKeyResponse>(path: "/casecluster.v1.Directory/NewSigningKey")
+    package static let setLogo = ProtocolMethod<SetLogoRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetLogo")
     package static let putField = ProtocolMethod<PutFieldRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutField")
     package static let removeField = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveField")
     package static let listFields = ProtocolMethod<ListDirectoryRequest, ListFieldsResponse>(path: "/casecluster.v1.Directory/ListFields")

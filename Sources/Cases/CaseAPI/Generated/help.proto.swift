@@ -64,16 +64,16 @@ public struct PublicArticles: Hashable, Sendable, CallMessage {
     /// The widget whose chat and form a reader is sent to: the first of the default queue, otherwise
     /// the first of all. Empty if there is none.
     public var widget: String = ""
-    /// That widget's brand colour as `#rrggbb`. Empty without a widget.
-    public var colour: String = ""
     /// The email address of the default queue. May be empty.
     public var email: String = ""
+    /// The company's color, logo and website.
+    public var brand: Brand = .init()
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(232, self.brand)
         writer.plain(6, self.email)
-        writer.plain(5, self.colour)
         writer.plain(4, self.widget)
         writer.plain(3, self.language)
         writer.plain(2, self.company)
@@ -85,11 +85,11 @@ public struct PublicArticles: Hashable, Sendable, CallMessage {
         self.company = try reader.plain(2)
         self.language = try reader.plain(3)
         self.widget = try reader.plain(4)
-        self.colour = try reader.plain(5)
         self.email = try reader.plain(6)
+        if let value: Brand = try reader.optional(232) { self.brand = value }
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles", 2: "company", 3: "language", 4: "widget", 5: "colour", 6: "email"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles", 2: "company", 3: "language", 4: "widget", 6: "email", 232: "brand"] }
 }
 
 /// An article as customers see it.
@@ -135,4 +135,5 @@ package enum HelpMethods {
     package static let list = ProtocolMethod<ListPublicArticlesRequest, PublicArticles>(path: "/casecluster.v1.Help/List")
     package static let search = ProtocolMethod<SearchPublicArticlesRequest, PublicArticles>(path: "/casecluster.v1.Help/Search")
     package static let read = ProtocolMethod<ReadPublicArticleRequest, PublicArticles>(path: "/casecluster.v1.Help/Read")
+    package static let getLogo = ProtocolMethod<GetLogoRequest, Logo>(path: "/casecluster.v1.Help/GetLogo")
 }

@@ -936,7 +936,7 @@ public struct ExternalWait: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "party", 2: "reason"] }
 }
 
-/// The requester's feedback after the case has ended.
+/// The requester's rating of a resolved or closed case. A case has at most one: the latest.
 public struct Survey: Hashable, Sendable, ProtoMessage {
     /// The rating, from 1 to 5.
     public var rating: UInt8
@@ -1536,7 +1536,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.needsCallBack }
     }
     /// True if a merge has closed the case. Its customer's comments then go to the case that goes on,
-    /// which only staff find in `links`.
+    /// which `links` names. A customer finds it there only if that case is theirs too.
     public var isMerged: Bool {
         get { box.value.isMerged }
         _modify { Box.makeUnique(&box); yield &box.value.isMerged }

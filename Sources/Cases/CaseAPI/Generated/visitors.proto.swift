@@ -29,7 +29,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var name: String = ""
         internal var company: String = ""
-        internal var colour: String = ""
+        internal var brand: Brand = .init()
         internal var greeting: String = ""
         internal var privacyLink: String = ""
         internal var sites: [String] = []
@@ -46,6 +46,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.unlessEmpty(232, self.brand)
             writer.plain(195, self.hasArticles)
             writer.plain(175, self.aiAgent)
             writer.plain(13, self.signedAs)
@@ -58,7 +59,6 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.repeated(6, self.sites)
             writer.plain(5, self.privacyLink)
             writer.plain(4, self.greeting)
-            writer.plain(3, self.colour)
             writer.plain(2, self.company)
             writer.plain(1, self.name)
         }
@@ -66,7 +66,6 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.name = try reader.plain(1)
             self.company = try reader.plain(2)
-            self.colour = try reader.plain(3)
             self.greeting = try reader.plain(4)
             self.privacyLink = try reader.plain(5)
             self.sites = try reader.repeated(6)
@@ -79,6 +78,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
             self.signedAs = try reader.plain(13)
             self.aiAgent = try reader.plain(175)
             self.hasArticles = try reader.plain(195)
+            if let value: Brand = try reader.optional(232) { self.brand = value }
         }
     }
 
@@ -94,10 +94,10 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.company }
         _modify { Box.makeUnique(&box); yield &box.value.company }
     }
-    /// The brand colour as `#rrggbb`, in lower case.
-    public var colour: String {
-        get { box.value.colour }
-        _modify { Box.makeUnique(&box); yield &box.value.colour }
+    /// The company's color, logo and website.
+    public var brand: Brand {
+        get { box.value.brand }
+        _modify { Box.makeUnique(&box); yield &box.value.brand }
     }
     /// The text above the conversation. Empty selects a default in the visitor's language.
     public var greeting: String {
@@ -173,7 +173,7 @@ public struct WidgetFacts: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 3: "colour", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "line_bytes_max", 11: "sends_email", 12: "language", 13: "signed_as", 175: "ai_agent", 195: "has_articles"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "company", 232: "brand", 4: "greeting", 5: "privacy_link", 6: "sites", 7: "replies_now", 8: "opens_at", 9: "email", 10: "line_bytes_max", 11: "sends_email", 12: "language", 13: "signed_as", 175: "ai_agent", 195: "has_articles"] }
 }
 
 /// No options.
@@ -191,40 +191,40 @@ public struct WidgetButtonsRequest: Hashable, Sendable, CallMessage {
 public struct WidgetButtons: Hashable, Sendable, CallMessage {
     /// Sorted by name; at most 50.
     public var buttons: [WidgetButton] = []
+    /// The brand, whose color every button has.
+    public var brand: Brand = .init()
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.unlessEmpty(2, self.brand)
         writer.repeated(1, self.buttons)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.buttons = try reader.repeated(1)
+        if let value: Brand = try reader.optional(2) { self.brand = value }
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "buttons"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "buttons", 2: "brand"] }
 }
 
-/// The look of one widget's button.
+/// One widget's button.
 public struct WidgetButton: Hashable, Sendable, CallMessage {
     /// The widget's name. It is no secret: the site's pages have it.
     public var name: String = ""
-    /// The brand colour as `#rrggbb`.
-    public var colour: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.colour)
         writer.plain(1, self.name)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
-        self.colour = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "colour"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name"] }
 }
 
 /// A visitor's first message.

@@ -248,6 +248,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     /// Removes an article with its earlier versions.
     case removeArticle(String)
     case addQuestion(String, article: String)
+    case putLogo(LogoRecord)
+    case removeLogo
     case setPreferences(PrincipalID, Preferences)
     /// The coordinator asks for the right to send a person one email. It is refused within
     /// `SystemLimits.notificationInterval` of the last one.
@@ -325,6 +327,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .putArticle: 160
         case .removeArticle: 161
         case .addQuestion: 162
+        case .putLogo: 232
+        case .removeLogo: 233
         case .setPreferences: 240
         case .beginNotification: 241
         case .markNotified: 242
@@ -546,6 +550,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(162, since: end)
+        case .putLogo(let value232):
+            writer.put(232, value232)
+        case .removeLogo:
+            let end = writer.count
+            writer.nest(233, since: end)
         case .setPreferences(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
@@ -775,6 +784,13 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .addQuestion(try reader.plain(1), article: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
+        case 232:
+            self = .putLogo(try reader.take())
+        case 233:
+            let outer = try reader.enter()
+            self = .removeLogo
+            try reader.leave(outer)
+            try reader.advance()
         case 240:
             let outer = try reader.enter()
             self = .setPreferences(try reader.plain(1), try reader.plain(2))
@@ -858,6 +874,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.putArticle(let left160), .putArticle(let right160)): return left160 == right160
         case (.removeArticle(let left161), .removeArticle(let right161)): return left161.hasSameBytes(as: right161)
         case (.addQuestion(let left1, let left2), .addQuestion(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
+        case (.putLogo(let left232), .putLogo(let right232)): return left232 == right232
         case (.setPreferences(let left1, let left2), .setPreferences(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.beginNotification(let left241), .beginNotification(let right241)): return left241 == right241
         case (.markNotified(let left1, let left2), .markNotified(let right1, let right2)): return left1 == right1 && left2 == right2

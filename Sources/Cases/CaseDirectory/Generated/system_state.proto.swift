@@ -40,6 +40,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case article(ArticleRecord)
     /// An earlier version of an article. It is kept only in the store, not in the in-memory state.
     case articleVersion(ArticleRecord)
+    case logo(LogoRecord)
     case notificationMark(NotificationMark)
 
     /// The number of the member that is set.
@@ -76,6 +77,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
         case .trigger: 110
         case .article: 160
         case .articleVersion: 161
+        case .logo: 232
         case .notificationMark: 240
         }
     }
@@ -144,6 +146,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             writer.put(160, value160)
         case .articleVersion(let value161):
             writer.put(161, value161)
+        case .logo(let value232):
+            writer.put(232, value232)
         case .notificationMark(let value240):
             writer.put(240, value240)
         }
@@ -213,6 +217,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
             self = .article(try reader.take())
         case 161:
             self = .articleVersion(try reader.take())
+        case 232:
+            self = .logo(try reader.take())
         case 240:
             self = .notificationMark(try reader.take())
         default: throw reader.unexpected
@@ -818,7 +824,6 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
     package var queue: QueueID
     /// Origins in lower case, sorted and unique.
     package var sites: [String]
-    package var colour: String
     package var greeting: String
     package var privacyLink: String
     /// The signing key, encrypted with a key that the nodes hold. Empty if there is none.
@@ -831,7 +836,6 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         name: String = "",
         queue: QueueID,
         sites: [String] = [],
-        colour: String = "",
         greeting: String = "",
         privacyLink: String = "",
         signingKey: [UInt8] = [],
@@ -841,7 +845,6 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         self.name = name
         self.queue = queue
         self.sites = sites
-        self.colour = colour
         self.greeting = greeting
         self.privacyLink = privacyLink
         self.signingKey = signingKey
@@ -855,7 +858,6 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         writer.plain(7, self.signingKey)
         writer.plain(6, self.privacyLink)
         writer.plain(5, self.greeting)
-        writer.plain(4, self.colour)
         writer.repeated(3, self.sites)
         writer.plain(2, self.queue)
         writer.plain(1, self.name)
@@ -865,7 +867,6 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         self.name = try reader.plain(1)
         self.queue = try reader.plain(2)
         self.sites = try reader.repeated(3)
-        self.colour = try reader.plain(4)
         self.greeting = try reader.plain(5)
         self.privacyLink = try reader.plain(6)
         self.signingKey = try reader.plain(7)
@@ -877,12 +878,48 @@ package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
         guard left.name.hasSameBytes(as: right.name) else { return false }
         guard left.queue == right.queue else { return false }
         guard left.sites.hasSameBytes(as: right.sites) else { return false }
-        guard left.colour.hasSameBytes(as: right.colour) else { return false }
         guard left.greeting.hasSameBytes(as: right.greeting) else { return false }
         guard left.privacyLink.hasSameBytes(as: right.privacyLink) else { return false }
         guard left.signingKey == right.signingKey else { return false }
         guard left.keyMadeAt == right.keyMadeAt else { return false }
         guard left.generation == right.generation else { return false }
+        return true
+    }
+}
+
+/// The company's logo. There is at most one.
+package struct LogoRecord: Hashable, Sendable, ProtoMessage {
+    package var mediaType: String
+    package var content: [UInt8]
+    /// The start of the content's SHA-256, in hexadecimal. Ignored in a command.
+    package var digest: String
+
+    package init(
+        mediaType: String = "",
+        content: [UInt8] = [],
+        digest: String = ""
+    ) {
+        self.mediaType = mediaType
+        self.content = content
+        self.digest = digest
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.digest)
+        writer.plain(2, self.content)
+        writer.plain(1, self.mediaType)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.mediaType = try reader.plain(1)
+        self.content = try reader.plain(2)
+        self.digest = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
+        guard left.content == right.content else { return false }
+        guard left.digest.hasSameBytes(as: right.digest) else { return false }
         return true
     }
 }
@@ -1525,6 +1562,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         case tokenKey = 52
         case trigger = 110
         case article = 160
+        case logo = 232
 
         package var label: String {
             switch self {
@@ -1547,6 +1585,7 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
             case .tokenKey: "token-key"
             case .trigger: "trigger"
             case .article: "article"
+            case .logo: "logo"
             }
         }
     }

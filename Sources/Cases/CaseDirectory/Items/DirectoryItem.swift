@@ -72,6 +72,8 @@ enum DirectoryEdit {
         case .removeField(let name): self = .remove(CustomFieldRecord.self, name)
         case .putArticle(let article): self = .put(article)
         case .removeArticle(let name): self = .remove(ArticleRecord.self, name)
+        case .putLogo(let logo): self = .put(logo)
+        case .removeLogo: self = .remove(LogoRecord.self, LogoRecord.onlyName)
         default: return nil
         }
     }
@@ -101,6 +103,7 @@ extension SystemRecord {
         case .field(let field): field
         case .view(let view): view
         case .article(let article): article
+        case .logo(let logo): logo
         default: nil
         }
     }

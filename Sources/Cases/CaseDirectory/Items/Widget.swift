@@ -11,9 +11,6 @@ extension WidgetRecord: DirectoryItem {
     package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.widgetTable }
     package var record: SystemRecord { .widget(self) }
 
-    /// The colour of a widget that has chosen none.
-    private static let usualColour = "#2257c4"
-
     package var withoutSecrets: Self {
         var widget = self
         widget.signingKey = []
@@ -31,10 +28,6 @@ extension WidgetRecord: DirectoryItem {
             throw .notFound(field: "widget.queue", id: queue.rawValue)
         }
         sites = try sites.map(Self.origin).sortedOnce
-        colour = colour.isEmpty ? Self.usualColour : Self.lowercased(colour)
-        guard colour.utf8.count == 7, colour.utf8.first == UInt8(ascii: "#"),
-            colour.utf8.dropFirst().allSatisfy("0123456789abcdef".utf8.contains)
-        else { throw .invalid(field: "widget.colour", reason: "takes a colour such as #2257c4") }
         guard privacyLink.isEmpty || Self.isWebAddress(privacyLink) else {
             throw .invalid(field: "widget.privacy_link", reason: "takes a link with https://")
         }
@@ -46,7 +39,7 @@ extension WidgetRecord: DirectoryItem {
 
     private static let schemes = ["https://", "http://"]
 
-    private static func isWebAddress(_ text: String) -> Bool {
+    static func isWebAddress(_ text: String) -> Bool {
         text.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7F }
             && schemes.contains { text.utf8.starts(with: $0.utf8) && text != $0 }
     }

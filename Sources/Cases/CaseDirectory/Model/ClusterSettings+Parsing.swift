@@ -79,6 +79,12 @@ extension ClusterSettings {
         return site
     }
 
+    /// Validates an HTTP(S) URL, which may be empty.
+    static func link(_ text: String) -> String? {
+        let fits = WidgetRecord.isWebAddress(text) && text.utf8.count <= SystemLimits.urlBytesMax
+        return fits || text.isEmpty ? text : nil
+    }
+
     /// Validates a relay URL. It must not contain a password, because all staff can read the
     /// settings.
     static func relayURL(_ text: String) -> String? {

@@ -205,6 +205,22 @@ extension ClusterSettings {
             { assign($1.utf8.count <= 256 ? $1 : nil, to: &$0.centreName) }
         ),
         row(
+            "brand-color",
+            "a color, as #2257c4",
+            Brand.usualColor,
+            "The color of emails, the help center, web forms, chats and the customers' pages.",
+            { $0.brandColor },
+            { assign(Brand.canonicalColor($1), to: &$0.brandColor) }
+        ),
+        row(
+            "website",
+            "a link, as https://www.example.com, or nothing",
+            "",
+            "The company's own site. The logo and the company name link to it.",
+            { $0.website },
+            { assign(link($1), to: &$0.website) }
+        ),
+        row(
             "sender-name",
             "one line of at most 256 bytes, or nothing",
             "",
@@ -237,7 +253,7 @@ extension ClusterSettings {
             "satisfaction-question",
             "on or off",
             "on",
-            "A solution's email asks whether it solved the problem, and the customer's page asks for a satisfaction rating.",
+            "A solution's email asks whether it solved the problem. It, the chat and the customer's page ask for a satisfaction rating.",
             { $0.asksSatisfaction ? "on" : "off" },
             { assign(["on": true, "off": false][$1], to: &$0.asksSatisfaction) }
         ),

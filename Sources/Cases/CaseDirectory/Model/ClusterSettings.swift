@@ -50,13 +50,17 @@ package struct ClusterSettings: Hashable, Sendable {
     package internal(set) var deskAddress = ""
     /// The help desk's name as shown to customers.
     package internal(set) var centreName = ""
+    /// The color of emails and public pages, as `#rrggbb`.
+    package internal(set) var brandColor = Brand.usualColor
+    /// The URL of the company's own site. May be empty.
+    package internal(set) var website = ""
     /// The name in the From of a person's reply, with placeholders. Empty for the usual one.
     package internal(set) var senderName = ""
     /// The signature of the queues that have none of their own, with placeholders.
     package internal(set) var signature = ""
     /// The code of the language of emails to customers whose own language is not known.
     package internal(set) var language = "en"
-    /// Whether a solution's email asks if it helped, and the customer's page asks for a rating.
+    /// Whether customers are asked for a rating, and a solution's email asks if it helped.
     package internal(set) var asksSatisfaction = true
     /// Whether nodes mask payment card numbers in incoming texts.
     package internal(set) var masksCardNumbers = true

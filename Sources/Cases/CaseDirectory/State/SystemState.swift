@@ -42,6 +42,7 @@ package struct SystemState: Sendable, Equatable {
     var blockedTable = Table<TextKey, BlockedSenderRecord>()
     var fieldTable = Table<TextKey, CustomFieldRecord>()
     var articleTable = Table<TextKey, ArticleRecord>()
+    var logoTable = Table<TextKey, LogoRecord>()
     var endedSessionTable = Table<TextKey, EndedSessions>()
     /// Nil before the first rotation.
     var rotatedKey: TokenKey?

@@ -67,6 +67,10 @@ message BackupProblem
 message BackupStatus
 message OpenRequest
 message OpenResponse
+message Brand
+message SetLogoRequest
+message GetLogoRequest
+message Logo
 message Problem
 message SavedView
 message PutViewRequest
@@ -589,6 +593,14 @@ field OpenResponse 3 waiting_mails waitingMails uint64 plain
 field OpenResponse 4 new_mails newMails uint64 plain
 field OpenResponse 5 held_timers heldTimers uint64 plain
 field OpenResponse 6 mailboxes mailboxes string repeated
+field Brand 1 color color string plain
+field Brand 2 logo logo string plain
+field Brand 3 website website string plain
+field SetLogoRequest 1 idempotency_key idempotencyKey string plain
+field SetLogoRequest 2 content content bytes plain
+field Logo 1 path path string plain
+field Logo 2 media_type mediaType string plain
+field Logo 3 content content bytes plain
 field Problem 1 kind kind ProblemKind optional
 field Problem 2 subject subject string plain
 field Problem 3 node node uint64 plain
@@ -636,6 +648,7 @@ field Principal 51 email email string plain
 field Principal 52 session_renewed_until sessionRenewedUntil int64 plain
 field Principal 80 setup setup SetupProgress optional
 field Principal 226 signature signature string plain
+field Principal 232 brand brand Brand optional
 field Principal 240 email_notifications emailNotifications bool plain
 field Principal 241 language language string plain
 field PutPrincipalRequest 1 idempotency_key idempotencyKey string plain
@@ -729,10 +742,10 @@ field ListRepliesResponse 3 directory_version directoryVersion uint64 plain
 field Widget 1 name name string plain
 field Widget 2 queue queue string plain
 field Widget 3 sites sites string repeated
-field Widget 4 colour colour string plain
 field Widget 5 greeting greeting string plain
 field Widget 6 privacy_link privacyLink string plain
 field Widget 7 key_made_at keyMadeAt int64 plain
+reserved Widget colour colour
 field PutWidgetRequest 1 idempotency_key idempotencyKey string plain
 field PutWidgetRequest 2 widget widget Widget plain
 field PutWidgetRequest 3 only_new onlyNew bool plain
@@ -1365,6 +1378,7 @@ field TestStep 2 milliseconds milliseconds uint32 plain
 field WelcomeResponse 1 company company string plain
 field WelcomeResponse 2 emails_links emailsLinks bool plain
 field WelcomeResponse 3 awaits_setup awaitsSetup bool plain
+field WelcomeResponse 4 brand brand Brand plain
 field SetUpRequest 1 idempotency_key idempotencyKey string plain
 field SetUpRequest 2 secret secret string plain
 field SetUpRequest 3 display_name displayName string plain
@@ -1589,8 +1603,8 @@ field PublicArticles 1 articles articles PublicArticle repeated
 field PublicArticles 2 company company string plain
 field PublicArticles 3 language language string plain
 field PublicArticles 4 widget widget string plain
-field PublicArticles 5 colour colour string plain
 field PublicArticles 6 email email string plain
+field PublicArticles 232 brand brand Brand plain
 field PublicArticle 1 id id string plain
 field PublicArticle 2 title title string plain
 field PublicArticle 3 language language string plain
@@ -1645,7 +1659,6 @@ field DescribeWidgetRequest 1 widget widget string plain
 field DescribeWidgetRequest 2 identity identity string plain
 field WidgetFacts 1 name name string plain
 field WidgetFacts 2 company company string plain
-field WidgetFacts 3 colour colour string plain
 field WidgetFacts 4 greeting greeting string plain
 field WidgetFacts 5 privacy_link privacyLink string plain
 field WidgetFacts 6 sites sites string repeated
@@ -1658,9 +1671,10 @@ field WidgetFacts 12 language language string plain
 field WidgetFacts 13 signed_as signedAs string plain
 field WidgetFacts 175 ai_agent aiAgent bool plain
 field WidgetFacts 195 has_articles hasArticles bool plain
+field WidgetFacts 232 brand brand Brand plain
 field WidgetButtons 1 buttons buttons WidgetButton repeated
+field WidgetButtons 2 brand brand Brand plain
 field WidgetButton 1 name name string plain
-field WidgetButton 2 colour colour string plain
 field BeginRequest 1 widget widget string plain
 field BeginRequest 2 key key string plain
 field BeginRequest 3 text text string plain
@@ -1719,6 +1733,7 @@ method /casecluster.v1.Directory/PutWidget PutWidgetRequest DirectoryReceipt
 method /casecluster.v1.Directory/RemoveWidget NameRequest DirectoryReceipt
 method /casecluster.v1.Directory/ListWidgets ListDirectoryRequest ListWidgetsResponse
 method /casecluster.v1.Directory/NewSigningKey NewSigningKeyRequest NewSigningKeyResponse
+method /casecluster.v1.Directory/SetLogo SetLogoRequest DirectoryReceipt
 method /casecluster.v1.Directory/PutField PutFieldRequest DirectoryReceipt
 method /casecluster.v1.Directory/RemoveField NameRequest DirectoryReceipt
 method /casecluster.v1.Directory/ListFields ListDirectoryRequest ListFieldsResponse
@@ -1812,6 +1827,7 @@ method /casecluster.v1.Cluster/Upgrade UpgradeRequest UpgradeResponse
 method /casecluster.v1.Help/List ListPublicArticlesRequest PublicArticles
 method /casecluster.v1.Help/Search SearchPublicArticlesRequest PublicArticles
 method /casecluster.v1.Help/Read ReadPublicArticleRequest PublicArticles
+method /casecluster.v1.Help/GetLogo GetLogoRequest Logo
 method /casecluster.v1.Intake/Submit SubmitRequest SubmitResponse
 method /casecluster.v1.Intake/Refused RefusedRequest RefusedResponse
 method /casecluster.v1.Intake/AddSamples SamplesRequest SamplesResponse

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseLabels
 import Foundation
 import Translations
 import WebPages
@@ -24,14 +25,14 @@ struct ChatFrame: Component {
         <!doctype html><html lang="\(t.code)" data-pending="1"><head><meta charset="utf-8">\
         <meta name="viewport" content="width=device-width, initial-scale=1">\
         <meta name="robots" content="noindex"><title>\(t("Chat with us"))</title>\
-        \(Self.assets.links)</head>\
+        \(Self.assets.links)\(facts.brand.styleLink)</head>\
         <body \(data)>\(header)\(conversation)\(footer)\(templates)</body></html>
         """
     }
 
     private var data: [HTML] {
         let values: KeyValuePairs = [
-            "widget": facts.name, "colour": facts.colour, "company": company,
+            "widget": facts.name, "company": company,
             "replies-now": facts.repliesNow ? "yes" : "",
             "sends-email": facts.sendsEmail ? "yes" : "",
             "ai-agent": facts.aiAgent ? "yes" : "", "has-articles": facts.hasArticles ? "yes" : "",
@@ -82,7 +83,7 @@ struct ChatFrame: Component {
             ?? "\(t("We reply as soon as we can"))"
         let program: HTML = #"<p id="ai">\#(t("Our AI agent replies first"))</p>"#
         return """
-            <header><span class="avatar" aria-hidden="true"></span>\
+            <header>\(facts.brand.logoImage(alt: ""))<span class="avatar" aria-hidden="true"></span>\
             <div><h1 translate="no">\(company)</h1>\(program)\(now)<p id="later">\(later)</p>\
             <p id="company" translate="no">\(company)</p></div><p id="number" translate="no"></p>\
             <button id="end" type="button" aria-controls="ending" aria-expanded="false" hidden>\(t("End chat"))</button>\
@@ -134,11 +135,10 @@ struct ChatFrame: Component {
     }
 
     private var rating: HTML {
-        let words = [t("Very bad"), t("Bad"), t("Okay"), t("Good"), t("Very good")]
-        let choices = zip(1..., words).map { number, word -> HTML in
+        let choices = zip(1..., t.ratingWords).map { number, word -> HTML in
             """
             <label title="\(word)"><input type="radio" name="rating" value="\(number)" aria-label="\(word)">\
-            \(ChatIcon.face(rating: number))</label>
+            \(RatingFace(number))</label>
             """
         }
         return """
@@ -209,18 +209,7 @@ private enum ChatIcon: String, Component {
     case clip = "M18 8v7.5a6 6 0 0 1-12 0V6.5a4 4 0 0 1 8 0v9a2 2 0 0 1-4 0V8"
     case file = "M13 3H8a3 3 0 0 0-3 3v12a3 3 0 0 0 3 3h8a3 3 0 0 0 3-3V9zv6h6"
 
-    var html: HTML { Self.drawing(#"<path d="\#(rawValue)"/>"#) }
-
-    /// A face whose mouth goes from sad at 1 to glad at 5.
-    static func face(rating: Int) -> HTML {
-        let (height, bend) = (17.6 - 0.8 * Double(rating), Double(rating - 3) * 2.5)
-        let mouth = "M8 \(height)q4 \(bend) 8 0"
-        return drawing(
-            #"<circle cx="12" cy="12" r="11"/><path d="M9 8.5v1.5M15 8.5v1.5\#(mouth)"/>"#
-        )
-    }
-
-    private static func drawing(_ shapes: HTML) -> HTML {
-        #"<svg viewBox="0 0 24 24" aria-hidden="true">\#(shapes)</svg>"#
+    var html: HTML {
+        #"<svg viewBox="0 0 24 24" aria-hidden="true"><path d="\#(rawValue)"/></svg>"#
     }
 }

@@ -115,7 +115,8 @@ struct ChatStateEvent: ChatEvent {
         hasAddress = record.chat?.hasAddress == true
         isWithAI = !hasEnded && record.owner == PrincipalID.assistant.rawValue
         isStaffed = record.owner.isEmpty ? nil : true
-        actions = record.actions
+        // The chat asks once for each resolution.
+        actions = record.actions.filter { $0 != "submit-survey" || record.survey == nil }
     }
 }
 

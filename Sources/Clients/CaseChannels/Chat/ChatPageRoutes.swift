@@ -18,7 +18,7 @@ extension ChannelRoutes {
             let ancestors = (["'self'"] + facts.sites).joined(separator: " ")
             return (
                 ChatFrame(t: t, facts: facts).html,
-                "connect-src 'self'; img-src blob:; frame-ancestors \(ancestors)"
+                "connect-src 'self'; img-src 'self' blob:; frame-ancestors \(ancestors)"
             )
         }
         page(router, "chat/:widget") { t, facts in
@@ -27,7 +27,7 @@ extension ChannelRoutes {
     }
 
     private func loader(_ request: Request) async throws -> Response {
-        let buttons: [WidgetButton]
+        let buttons: WidgetButtons
         do {
             buttons = try await client.visitors.buttons()
         } catch {

@@ -15,8 +15,8 @@ struct ChatTrialPage: Component {
     let facts: WidgetFacts
 
     var html: HTML {
-        // The query gets past the browser's cache, which may be older than the widget's colour.
-        let source = "/widget.js?\(facts.name)-\(facts.colour.dropFirst())"
+        // The query gets past the browser's cache, which may be older than the widget or the color.
+        let source = "/widget.js?\(facts.name)-\(facts.brand.color.dropFirst())"
         return Self.page(
             t,
             title: facts.company.isEmpty ? t("Chat with us") : t("Chat with \(facts.company)"),

@@ -1,15 +1,18 @@
 import CaseClient
+import CaseLabels
 import Translations
 import WebPages
 
-/// `/widget.js`: the loader, with the colours and the texts of the button.
+/// `/widget.js`: the loader, with the colors and the texts of the button.
 ///
 /// It is a site's only request before the click, and its URL does not name the widget, so it has
-/// the colours of all widgets.
+/// the keys of all widgets.
 struct WidgetScript {
     private struct Given: Encodable {
-        /// The colours by `key`.
-        let colours: [String: String]
+        /// The `key` of each widget.
+        let widgets: [UInt32]
+        let color: String
+        let ink: String
         /// The button's label, its label with unread lines, and the notice of a failure, by language.
         let texts: [String: [String]]
         /// The browser's language, for a page whose own has no catalogue.
@@ -22,12 +25,14 @@ struct WidgetScript {
         .filter { !$0.hasPrefix("//") }.joined(separator: "\n")
 
     let t: Language
-    let buttons: [WidgetButton]
+    let buttons: WidgetButtons
 
     func text() throws -> String {
+        let palette = buttons.brand.palette
         let given = Given(
-            colours: Dictionary(buttons.map { (Self.key($0.name), $0.colour) }) { first, _ in first
-            },
+            widgets: buttons.buttons.map { Self.key($0.name) },
+            color: palette.color,
+            ink: palette.ink,
             texts: Dictionary(Language.all.map(Self.texts)) { first, _ in first },
             language: t.code.lowercased()
         )
@@ -45,7 +50,7 @@ struct WidgetScript {
     }
 
     /// A hash of a widget's name, which is shorter and gives no list of names to spammers.
-    static func key(_ name: String) -> String {
-        String(name.utf8.reduce(UInt32(0)) { $0 &* 31 &+ UInt32($1) })
+    static func key(_ name: String) -> UInt32 {
+        name.utf8.reduce(UInt32(0)) { $0 &* 31 &+ UInt32($1) }
     }
 }

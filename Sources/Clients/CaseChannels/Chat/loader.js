@@ -161,7 +161,7 @@ function start(node) {
       unload();
       // The same hash as in `WidgetScript.key`.
       const hash = [...new TextEncoder().encode(wanted)].reduce((sum, byte) => (sum * 31 + byte) >>> 0, 0);
-      name = given.widgets.includes(String(hash)) && wanted;
+      name = given.widgets.includes(hash) && wanted;
       if (!name) {
         host.remove();
         return console.error(`CaseCluster has no widget "${wanted}"`);

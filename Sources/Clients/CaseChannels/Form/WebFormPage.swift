@@ -42,7 +42,7 @@ struct WebFormPage {
 
     var path: String { "/form/\(widget.name)" }
     private var card: CustomerCard {
-        CustomerCard(t, company: widget.company, colour: widget.colour)
+        CustomerCard(t, company: widget.company, brand: widget.brand)
     }
 
     /// Shows the form with what was typed, and with the reasons if it was refused.
@@ -190,7 +190,7 @@ struct WebFormPage {
         return card.response(
             title: title,
             head: hasScript ? Self.assets.links : Self.assets.styleLink,
-            #"<header><p translate="no">\#(card.company)</p><h1>\#(title)</h1></header>\#(content)"#,
+            #"<header><p>\#(card.mark)</p><h1>\#(title)</h1></header>\#(content)"#,
             status: status,
             policy: "script-src 'self'; connect-src 'self'; "
                 + "form-action \(sites); frame-ancestors \(sites)"

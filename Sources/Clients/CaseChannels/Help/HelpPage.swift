@@ -25,7 +25,7 @@ struct HelpPage {
     /// Empty if the cluster did not respond.
     let found: PublicArticles
 
-    private var card: CustomerCard { CustomerCard(t, company: found.company, colour: found.colour) }
+    private var card: CustomerCard { CustomerCard(t, company: found.company, brand: found.brand) }
 
     /// Lists every article, those in the reader's language first.
     func list() -> Response {
@@ -151,7 +151,7 @@ struct HelpPage {
             title: title,
             head: "\(Self.assets.styleLink)\(head)",
             """
-            <header><p><a href="\(HelpLink.home)"><span translate="no">\(card.company)</span> · \(t("Help center"))</a></p>\
+            <header><p>\(card.mark) · <a href="\(HelpLink.home)">\(t("Help center"))</a></p>\
             <h1\(titleAttributes)>\(title)</h1></header>\(field)\(content)\(contact)
             """,
             status: status,

@@ -14,7 +14,7 @@ extension ChannelRoutes {
 
     /// The client waits out a rate limit, so a short deadline bounds the requests that a flood keeps
     /// open.
-    private static var reading: CaseCallOptions {
+    static var reading: CaseCallOptions {
         var options = CaseCallOptions.forVisitor()
         options.deadline = .seconds(5)
         return options

@@ -73,7 +73,7 @@ extension CaseOperation {
         }))
     }
 
-    /// As the customer, rate a closed case. Works once.
+    /// As the customer, rate a resolved or closed case. The rating can be changed until the case closes.
     public static func submitSurvey(rating: UInt8, text: String = "") -> CaseOperation {
         CaseOperation(.submitSurvey(.init(rating: rating, text: text)))
     }

@@ -272,6 +272,18 @@ extension CaseClient {
             try await client.write(DirectoryMethods.newSigningKey, .with { $0.widget = widget }, options).key
         }
 
+        /// Replaces or removes the company's logo. Requires an admin. A file of another type is refused as
+        /// `invalid-request`, field `content`.
+        /// - Parameters:
+        ///   - content: A PNG, JPEG, GIF or WebP file of at most 256 KiB. Empty removes the logo.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func setLogo(
+            _ content: [UInt8],
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(DirectoryMethods.setLogo, .with { $0.content = content }, options)
+        }
+
         /// Removes the definition of a custom field. Cases keep their values.
         /// - Parameters:
         ///   - name: A principal's, team's or queue's name, or a token's id. Required.
@@ -1481,6 +1493,15 @@ extension CaseClient {
         ) async throws(CaseClientError) -> PublicArticles {
             try await client.read(HelpMethods.read, .with { $0.id = id }, options)
         }
+
+        /// Returns the company's logo.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        public func logo(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> Logo {
+            try await client.read(HelpMethods.getLogo, .init(), options)
+        }
     }
 }
 
@@ -1657,14 +1678,13 @@ extension CaseClient {
             try await client.read(VisitorsMethods.describe, .with { $0.widget = widget; $0.identity = identity }, options)
         }
 
-        /// Returns the colour of each widget's button, so that one script can draw any of them.
+        /// Returns the widgets' names and the brand, so that one script can draw any widget's button.
         /// - Parameters:
         ///   - options: The deadline and token of this call.
-        /// - Returns: Sorted by name; at most 50.
         public func buttons(
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [WidgetButton] {
-            try await client.read(VisitorsMethods.buttons, .init(), options).buttons
+        ) async throws(CaseClientError) -> WidgetButtons {
+            try await client.read(VisitorsMethods.buttons, .init(), options)
         }
 
         /// Creates a case from a visitor's first message, and returns access to it. The same request

@@ -8,11 +8,12 @@ struct WidgetCommand: AsyncParsableCommand {
         abstract: "Widgets: the live chat and the web form of a site.",
         discussion: """
             The desk's port shows a widget's chat at /chat/NAME, and its form at /form/NAME. The \
-            desk's settings have the line that a site pastes.
+            desk's settings have the line that a site pastes. Their color and logo are those of \
+            casectl brand.
 
             EXAMPLES
               casectl widget add shop --site https://shop.example.com
-              casectl widget set shop --colour "#0a7d55" --greeting "How can we help?"
+              casectl widget set shop --greeting "How can we help?"
               casectl widget key shop --to shop.key
             """,
         subcommands: WidgetOptions.commands + [Key.self]
@@ -54,9 +55,6 @@ private struct WidgetOptions: EntryOptions {
     @Option(help: "A site that may show it, as https://shop.example.com. Repeatable.")
     var site: [String] = []
 
-    @Option(name: [.long, .customLong("color")], help: "The brand colour, as #2257c4.")
-    var colour: String?
-
     @Option(help: "The text above the conversation.")
     var greeting: String?
 
@@ -66,7 +64,6 @@ private struct WidgetOptions: EntryOptions {
     func apply(to entry: inout Widget) {
         if let queue { entry.queue = queue }
         if !site.isEmpty { entry.sites = site.given }
-        if let colour { entry.colour = colour }
         if let greeting { entry.greeting = greeting }
         if let privacyLink { entry.privacyLink = privacyLink }
     }
@@ -80,7 +77,7 @@ private struct WidgetOptions: EntryOptions {
     static func list(_ session: Session) async throws {
         try session.show(
             try await session.client.directory.widgets(),
-            columns: ["name", "queue", "sites", "colour", "key_made_at"]
+            columns: ["name", "queue", "sites", "key_made_at"]
         )
     }
 

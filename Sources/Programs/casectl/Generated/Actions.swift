@@ -171,7 +171,7 @@ struct ForwardVerb: CaseVerb, TextCommand {
 struct SubmitSurveyVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "survey",
-        abstract: "As the customer, rate a closed case. Works once."
+        abstract: "As the customer, rate a resolved or closed case. The rating can be changed until the case closes."
     )
     static let textHelp = "An optional comment."
     static let isTextRequired = false

@@ -898,7 +898,6 @@ extension Widget: JSONConvertible {
             "name": name,
             "queue": queue,
             "sites": sites,
-            "colour": colour,
             "greeting": JSONValue.optional(greeting),
             "privacy_link": JSONValue.optional(privacyLink),
             "key_made_at": Times.json(keyMadeAtMs)

@@ -4,8 +4,8 @@ import Foundation
 /// The body of one of our emails. The text part and the HTML part are made from the same blocks, so
 /// they say the same.
 ///
-/// The HTML is one column without pictures. It sets no colour for the page or for its text, so a
-/// mail program's dark mode applies. Styles are inline, because many mail programs drop `<style>`.
+/// The HTML is one column. It sets no colour for the page or for its text, so a mail program's dark
+/// mode applies. Styles are inline, because many mail programs drop `<style>`.
 package struct EmailLayout: Sendable {
     /// A link that is a button in the HTML, and stands whole on its own line in the text.
     package struct Button: Sendable {
@@ -13,6 +13,20 @@ package struct EmailLayout: Sendable {
         let url: String
 
         package init(_ label: String, _ url: String) { (self.label, self.url) = (label, url) }
+    }
+
+    /// The company's brand. Colors are `#rrggbb`.
+    package struct Look: Sendable {
+        package var color = Brand.usualColor
+        /// The color of text on `color`.
+        package var ink = "#ffffff"
+        /// May be empty. The logo is never a part of the email: mail programs would list it as a
+        /// file, and send it back with every reply.
+        package var logoURL = ""
+        /// The target of the logo and the name. May be empty.
+        package var website = ""
+
+        package init() {}
     }
 
     /// One paragraph or more. Blocks without content are left out.
@@ -28,19 +42,26 @@ package struct EmailLayout: Sendable {
         case heading(String)
         /// Buttons in one row. The first is the primary one.
         case buttons([Button])
+        /// A link in small print, for a personal email.
+        case link(Button)
+        /// The choices of a satisfaction rating, from the worst of five to the best.
+        case rating([Button])
         /// Small print, without markup.
         case note(String)
         case quote(QuotedMessage)
     }
 
-    /// The name above the HTML, and in the footer of both parts. May be empty.
+    /// The name in the footer, and in the place of a logo. May be empty.
     package var company: String
+    package var look = Look()
+    /// True for a person's email. It begins with their words, and has the logo in its footer.
+    package var isPersonal = false
     /// The code for the HTML's `lang`, such as `sv`.
     package var languageCode: String
     package var blocks: [Block]
     /// Follows the company's name in the footer, such as a case's number. May be empty.
     package var reference = ""
-    /// The last line, such as a case's tag. May be empty.
+    /// The last line, which is for programs, such as a case's tag. May be empty.
     package var footer = ""
     /// The index, among the email's files, of the first file of a quoted message.
     package var firstQuotedFile = 0
@@ -69,7 +90,8 @@ package struct EmailLayout: Sendable {
         case .text(let text), .plain(let text), .heading(let text), .note(let text): text
         case .article(let title, let url, let text):
             [title, url ?? "", text].filter { !$0.isEmpty }.joined(separator: "\n")
-        case .buttons(let buttons):
+        case .link(let link): "\(link.label):\n\(link.url)"
+        case .buttons(let buttons), .rating(let buttons):
             buttons.map { "\($0.label):\n\($0.url)" }.joined(separator: "\n\n")
         case .quote(let quote):
             (quote.heading + [""] + lines(of: quote.text).map { "> \($0)" }).joined(separator: "\n")
@@ -91,7 +113,7 @@ package struct EmailLayout: Sendable {
         @media(prefers-color-scheme:dark){.soft{color:#b3afa7!important}}</style>
         """
     private static let column = """
-        max-width:600px;margin:0 auto;padding:16px;overflow-wrap:anywhere;font-size:16px;\
+        max-width:600px;padding:16px;overflow-wrap:anywhere;font-size:16px;\
         line-height:1.5;font-family:-apple-system,'Segoe UI',Roboto,Helvetica,Arial,sans-serif
         """
     /// A grey that shows on white and on black.
@@ -101,28 +123,59 @@ package struct EmailLayout: Sendable {
     /// Returns the HTML, and the indexes of the files that it shows as pictures.
     var html: (markup: String, pictures: Set<Int>) {
         var pictures: Set<Int> = []
-        var body = Self.div(
-            Self.lines(company),
-            "padding:0 0 12px;border-bottom:1px \(Self.rule);font-size:18px;font-weight:600"
-        )
+        var body = isPersonal ? "" : header
         for block in blocks where !Self.text(of: block).isEmpty {
             body += html(of: block, &pictures)
         }
-        // The last line is for programs, so it must not compete with the case's number.
-        let tag =
-            footer.isEmpty ? "" : #"<span style="font-size:11px">\#(Self.lines(footer))</span>"#
-        body += Self.div(
-            [Self.lines(senderLine), tag].filter { !$0.isEmpty }.joined(separator: "<br>"),
-            "padding:12px 0 0;border-top:1px \(Self.rule)",
-            isSoft: true
-        )
+        body += htmlFooter
+        let style = Self.column + (isPersonal ? "" : ";margin:0 auto")
         let markup = """
             <!doctype html><html lang="\(ReplyFormat.escaped(languageCode.utf8))">\
-            <head>\(Self.head)</head><body style="margin:0"><div style="\(Self.column)">
+            <head>\(Self.head)</head><body style="margin:0"><div style="\(style)">
             \(body)</div></body></html>
 
             """
         return (markup, pictures)
+    }
+
+    private var header: String {
+        Self.div(
+            linked(logo(heightPixels: 40) ?? Self.lines(company)),
+            "padding:0 0 12px;border-bottom:3px solid \(look.color);font-size:18px;font-weight:600"
+        )
+    }
+
+    private var htmlFooter: String {
+        let mark = isPersonal ? logo(heightPixels: 28).map { linked($0) + "<br>" } : nil
+        let names = [linked(Self.lines(company)), Self.lines(reference)].filter { !$0.isEmpty }
+        // Mail programs leave a hidden element out of a reply's quotation, but keep invisible text.
+        let tag = """
+            <br><span aria-hidden="true" style="font-size:1px;line-height:1px;color:transparent;\
+            opacity:0">\(Self.lines(footer))</span>
+            """
+        return Self.div(
+            (mark ?? "") + names.joined(separator: " | ") + (footer.isEmpty ? "" : tag),
+            "padding:12px 0 0;border-top:1px \(Self.rule)",
+            isSoft: true
+        )
+    }
+
+    /// Outlook reads only the attribute `height`. The white ground keeps a dark logo visible in dark
+    /// mode.
+    private func logo(heightPixels: Int) -> String? {
+        guard !look.logoURL.isEmpty else { return nil }
+        return """
+            <img src="\(Self.lines(look.logoURL))" alt="\(Self.lines(company))" \
+            height="\(heightPixels)" style="width:auto;height:auto;max-width:\(5 * heightPixels)px;\
+            max-height:\(heightPixels)px;border:4px solid #ffffff;border-radius:6px;margin-left:-4px;\
+            background:#ffffff;color:#1f1e1c;vertical-align:middle">
+            """
+    }
+
+    private func linked(_ content: String) -> String {
+        guard !content.isEmpty, !look.website.isEmpty else { return content }
+        let style = "color:inherit;text-decoration:none"
+        return #"<a href="\#(Self.lines(look.website))" style="\#(style)">\#(content)</a>"#
     }
 
     private func html(of block: Block, _ pictures: inout Set<Int>) -> String {
@@ -136,8 +189,12 @@ package struct EmailLayout: Sendable {
         case .heading(let text): return Self.div(Self.lines(text), "font-weight:600")
         case .note(let text): return Self.div(Self.lines(text), isSoft: true)
         case .buttons(let buttons):
-            let row = buttons.enumerated().map { Self.html(of: $1, isPrimary: $0 == 0) }
+            let row = buttons.enumerated().map { html(of: $1, isPrimary: $0 == 0) }
             return Self.div(row.joined(separator: " "))
+        case .link(let link):
+            let (url, label) = (Self.lines(link.url), Self.lines(link.label))
+            return Self.div(#"<a href="\#(url)" style="color:inherit">\#(label)</a>"#, isSoft: true)
+        case .rating(let choices): return Self.div(Self.html(ofRating: choices))
         case .quote(let quote):
             let content =
                 quote.html.isEmpty ? Self.lines(quote.text) : embedded(quote.html, &pictures)
@@ -150,13 +207,31 @@ package struct EmailLayout: Sendable {
         }
     }
 
+    /// The faces are characters, so they show where pictures are blocked. Only a table keeps them in
+    /// one row in Outlook.
+    private static func html(ofRating choices: [Button]) -> String {
+        let cells = zip(["😠", "🙁", "😐", "🙂", "😀"], choices).map { face, choice -> String in
+            """
+            <td width="20%" align="center" valign="top"><a href="\(lines(choice.url))" \
+            style="display:block;color:inherit;font-size:13px;line-height:1.25;text-decoration:none">\
+            <span aria-hidden="true" style="font-size:32px;line-height:44px">\(face)</span><br>\
+            \(lines(choice.label))</a></td>
+            """
+        }
+        return """
+            <table role="presentation" cellpadding="0" cellspacing="0" width="360" \
+            style="width:100%;max-width:360px;margin-top:-8px"><tr>\(cells.joined())</tr></table>
+            """
+    }
+
     /// Borders give a button its size, because Outlook ignores the padding of a link.
-    private static func html(of button: Button, isPrimary: Bool) -> String {
-        let (ground, ink) = isPrimary ? ("#2257c4", "#ffffff") : ("#e3e7ee", "#1f1e1c")
+    private func html(of button: Button, isPrimary: Bool) -> String {
+        let (ground, ink) = isPrimary ? (look.color, look.ink) : ("#e3e7ee", "#1f1e1c")
         return """
             <a href="\(ReplyFormat.escaped(button.url.utf8))" style="display:inline-block;\
             margin:0 4px 8px 0;border:solid \(ground);border-width:10px 18px;border-radius:6px;\
-            background:\(ground);color:\(ink);font-weight:600;text-decoration:none">\
+            background:\(ground);box-shadow:0 0 0 1px #88888844;color:\(ink);font-weight:600;\
+            text-decoration:none">\
             \(ReplyFormat.escaped(button.label.utf8))</a>
             """
     }

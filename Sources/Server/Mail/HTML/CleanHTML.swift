@@ -184,7 +184,10 @@ final class CleanHTML {
         guard !isFull else { return }
         if Self.blocks.contains(name) { noteEndOfNewText() }
         if Self.blocks.contains(name) || ["br", "td", "th"].contains(name) { adjoining = [] }
-        if name == "img" { return writePicture(index(of: attributes["src"] ?? ""), attributes) }
+        if name == "img" {
+            guard !Self.isLogo(attributes["src"] ?? "") else { return }
+            return writePicture(index(of: attributes["src"] ?? ""), attributes)
+        }
         if name == "br" || name == "hr" {
             enterCell()
             link?.text.append(32)
@@ -370,6 +373,13 @@ final class CleanHTML {
     }
 
     // MARK: Pictures
+
+    /// True for the logo in a quotation of our own email. It is left out, or every reply would offer
+    /// to load pictures from the internet.
+    private static func isLogo(_ source: String) -> Bool {
+        let folder = source.utf8.dropLast(Brand.logoDigestLength)
+        return folder.reversed().starts(with: Brand.logoFolder.utf8.reversed())
+    }
 
     private func index(of source: String) -> Int? {
         let bytes = source.utf8.prefix(IntakeLimits.urlBytesMax).map(ASCII.lowercased)

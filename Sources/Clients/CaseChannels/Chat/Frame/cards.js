@@ -107,25 +107,28 @@ contact.onsubmit = async event => {
 
 question.onsubmit = helped.onsubmit = async event => {
   event.preventDefault();
-  const { submitter, target } = event, result = await submit(target, "answer", submitter);
+  const { submitter, target } = event;
+  // A case that is reopened can't be rated, so a chosen face goes first.
+  await sendChosenRating();
+  const result = await submit(target, "answer", submitter);
   complain(result?.error);
   if (result?.status === 200 && submitter?.value === "no") appendNote(texts.whatIsWrong);
 };
 
-rating.onsubmit = async event => {
-  event.preventDefault();
+async function sendRating() {
   const result = await submit(rating, "rating");
   complain(result?.error);
   if (result?.status !== 200) return;
   rating.reset();
   appendNote(texts.thanks);
-};
+}
+rating.onsubmit = event => { event.preventDefault(); sendRating(); };
 
-// A case is rated only once, so a chosen face waits for its comment, but no longer than until the visitor moves on.
+// The chat asks only once, so a chosen face waits for its comment, but no longer than until the visitor moves on.
 function sendChosenRating() {
   if (rating.hidden || !rating.elements.rating.value) return;
   // Hiding a card that has the focus would take the focus back from the site.
   if (rating.contains(document.activeElement)) document.activeElement.blur();
-  rating.requestSubmit();
+  return sendRating();
 }
 for (const [target, type] of [[box, "input"], [find("#close"), "click"], [window, "blur"]]) target.addEventListener(type, sendChosenRating);

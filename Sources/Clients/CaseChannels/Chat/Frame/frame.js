@@ -1,7 +1,6 @@
 // Starts the frame, and talks to the page around it. The frame's policy lets only the widget's sites be that page.
 import { showCards } from "./cards.js";
 import { Chat, focusComposer, showAgent } from "./chat.js";
-import { inkOn } from "./colour.js";
 import { box, complain, isComposing } from "./composer.js";
 import { openPerson, personOf } from "./person.js";
 import { insist, setPending } from "./requests.js";
@@ -11,14 +10,6 @@ import { appendLine, appendNote, find, initialOf, texts, writeTime } from "./thr
 // The header says whether anybody is there, so a frame that is older than this is loaded again when it opens.
 const freshMsMax = 60000;
 const loadedAt = Date.now();
-
-function paint(colour) {
-  const { style } = document.documentElement, ink = inkOn(colour);
-  style.setProperty("--brand", colour);
-  style.setProperty("--on-brand", ink);
-  // Gradients lead away from the text's colour, so that they only add contrast.
-  style.setProperty("--from-ink", ink === "#fff" ? "#000" : "#fff");
-}
 
 let sound;
 function ring() {
@@ -97,7 +88,7 @@ function hearSite({ identity: given = "", forgets, lang = language, isOpen, want
   if (wantsFocus) focusComposer();
 }
 
-// The settings show a sample, and send the colour and the greeting as they are typed.
+// The settings show a sample, and send the greeting as it is typed.
 function preview() {
   document.body.inert = true;
   document.body.classList.add("begun", "started");
@@ -106,12 +97,10 @@ function preview() {
   appendLine({ name: "Eva", text: texts.sampleReply, at: loadedAt, files: [] });
   addEventListener("message", ({ origin, data }) => {
     if (origin !== location.origin) return;
-    if (/^#[0-9a-f]{6}$/i.test(data.colour)) paint(data.colour);
     find("#greeting .bubble").textContent = data.greeting || texts.greeting;
   });
 }
 
-paint(texts.colour);
 showAgent("");
 find("#greeting .avatar").dataset.initial = initialOf(texts.company);
 for (const time of document.querySelectorAll("header time")) writeTime(time, Date.parse(time.dateTime));

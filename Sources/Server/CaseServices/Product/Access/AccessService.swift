@@ -50,7 +50,7 @@ struct AccessService: Sendable {
     @Sendable private func welcome(_: WelcomeRequest) -> WelcomeResponse {
         let state = context.system.machine.state
         return .with {
-            $0.company = state.companyName
+            ($0.company, $0.brand) = (state.companyName, state.brand)
             $0.emailsLinks = state.linkObstacle == nil
             $0.awaitsSetup = state.awaitsSetup
         }

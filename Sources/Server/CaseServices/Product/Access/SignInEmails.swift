@@ -37,7 +37,7 @@ struct SignInEmails: Sendable {
         mail.message.write(
             kind,
             link: link,
-            company: state.companyName,
+            from: state,
             in: state.language(preferring: own.isEmpty ? language : own)
         )
         switch await accounts.sendAtOnce(mail) {
@@ -80,10 +80,11 @@ extension OutgoingMail {
     fileprivate mutating func write(
         _ kind: SignInEmails.Kind,
         link: String,
-        company: String,
+        from state: SystemState,
         in t: Language
     ) {
-        let name = company.isEmpty ? "CaseCluster" : company
+        let fallback = kind == .customerLink ? t("Customer support") : "CaseCluster"
+        let name = state.companyName.isEmpty ? fallback : state.companyName
         let blocks: [EmailLayout.Block]
         switch kind {
         case .invitation(let inviter):
@@ -109,6 +110,6 @@ extension OutgoingMail {
                 ),
             ]
         }
-        setBody(EmailLayout(company: company, languageCode: t.code, blocks))
+        setBody(EmailLayout(state, languageCode: t.code, blocks))
     }
 }

@@ -28,6 +28,9 @@ protocol CaseRead: ShardQuery where Answer: CallMessage {
     static func otherCases(in answer: Answer) -> [CaseID]
     /// Adds the numbers of `otherCases` to the response.
     static func add(numbers: [CaseID: CaseNumber], to answer: inout Answer)
+    /// Returns the case if it is merged, and the response can link to the one that goes on.
+    static func mergedCase(in answer: Answer) -> CaseID?
+    static func add(onward link: CaseLink, to answer: inout Answer)
 }
 
 extension CaseRead {
@@ -35,6 +38,8 @@ extension CaseRead {
     static func add(_ hints: HintBoard, to answer: inout Answer) {}
     static func otherCases(in answer: Answer) -> [CaseID] { [] }
     static func add(numbers: [CaseID: CaseNumber], to answer: inout Answer) {}
+    static func mergedCase(in answer: Answer) -> CaseID? { nil }
+    static func add(onward link: CaseLink, to answer: inout Answer) {}
 }
 
 /// All single-case queries that clients can call.
@@ -133,6 +138,12 @@ extension GetCase {
             answer.links[index].number = numbers[link.caseID] ?? .zero
         }
     }
+
+    static func mergedCase(in answer: Case) -> CaseID? {
+        answer.isMerged ? CaseID(answer.idText) : nil
+    }
+
+    static func add(onward link: CaseLink, to answer: inout Case) { answer.links.append(link) }
 
     static func add(_ hints: HintBoard, to answer: inout Case) {
         guard answer.chat?.isLive == true, let id = CaseID(answer.idText) else { return }

@@ -350,11 +350,18 @@ struct CasesService: Sendable {
         Query.finish(&response, context.system.machine.state)
         if actor.role != .requester { Query.add(context.hints, to: &response) }
         let others = Query.otherCases(in: response)
-        guard !others.isEmpty else { return reply.complete(response, metadata: guidance) }
+        let isCustomer = actor.role == .requester && !actor.isVisitor
+        let merged = isCustomer ? Query.mergedCase(in: response) : nil
+        guard !others.isEmpty || merged != nil else {
+            return reply.complete(response, metadata: guidance)
+        }
         let unnumbered = response
         Task {
             var numbered = unnumbered
             Query.add(numbers: await context.numbers(of: others), to: &numbered)
+            if let merged, let link = await context.onwardLink(from: merged, for: actor) {
+                Query.add(onward: link, to: &numbered)
+            }
             reply.complete(numbered, metadata: guidance)
         }
     }

@@ -39,6 +39,24 @@ extension ServiceContext {
         return targets
     }
 
+    /// Returns the link from a customer's merged case to the one that goes on, if that is theirs too.
+    /// The holder of an email's link gets it as well, and must sign in to follow it.
+    func onwardLink(from id: CaseID, for customer: Actor) async -> CaseLink? {
+        var signedIn = customer
+        signedIn.onlyCase = nil
+        do {
+            guard let record = try await caseRecord(id),
+                let target = try await mergeTargets(of: record).last,
+                CaseMachine.maySee(signedIn, target)
+            else { return nil }
+            var link = CaseLink(CaseLinkRecord(kind: .mergedInto, other: target.id))
+            link.number = target.number
+            return link
+        } catch {
+            return nil  // The case stays readable while another one's shard is unavailable.
+        }
+    }
+
     /// Returns the other cases of the conversation that `record` is part of, except deleted ones.
     func cases(mergedWith record: CaseRecord) async throws -> [CaseRecord] {
         var (all, index) = ([try await mergeTargets(of: record).last ?? record], 0)

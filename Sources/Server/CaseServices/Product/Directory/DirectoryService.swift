@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import Mail
 import Primitives
 import RPC
 import RPCServer
@@ -45,6 +46,7 @@ struct DirectoryService: Sendable {
         context.change(&router, DirectoryMethods.setEmailNotifications, setEmailNotifications)
         context.change(&router, DirectoryMethods.setPreferences, setPreferences)
         context.change(&router, DirectoryMethods.issueToken, issueToken)
+        context.change(&router, DirectoryMethods.setLogo, setLogo)
         context.change(&router, DirectoryMethods.rotateTokenKey, rotateTokenKey)
         router.unary(DirectoryMethods.here) { [context] request, reply in
             context.answering(reply) { actor throws(WireError) in
@@ -77,6 +79,7 @@ struct DirectoryService: Sendable {
                     var answer = Principal(me, state, context.presence)
                     answer.centre =
                         me.role == .requester ? state.companyName : state.settings.centreName
+                    if me.role == .requester { answer.brand = state.brand }
                     answer.restoreStage = state.restoreStage
                     if me.isAdmin { answer.setup = state.setupProgress }
                     if me.role != .requester { answer.problems = context.problems }
@@ -92,7 +95,7 @@ struct DirectoryService: Sendable {
                         // drafts. It cannot decrypt the drafts of the customer's regular sessions.
                         let reader = PrincipalID("\(actor.id.rawValue) \(only)")
                         $0.draftKey = .init(context.seal.draftKey(of: reader))
-                        $0.centre = state.companyName
+                        ($0.centre, $0.brand) = (state.companyName, state.brand)
                     }
                 )
             }
@@ -123,6 +126,16 @@ struct DirectoryService: Sendable {
     ) throws(WireError) -> SystemChange<DirectoryReceipt> {
         let key = ServiceContext.randomBytes(SealedBytes.keyBytes)
         return SystemChange(command: .rotateTokenKey(key)) { DirectoryReceipt($0) }
+    }
+
+    @Sendable private func setLogo(
+        _ request: SetLogoRequest,
+        _: Actor
+    ) throws(WireError) -> SystemChange<DirectoryReceipt> {
+        let type = MailFile.viewableType(of: request.content) ?? ""
+        let logo = LogoRecord(mediaType: type, content: request.content)
+        let command: SystemCommand = request.content.isEmpty ? .removeLogo : .putLogo(logo)
+        return SystemChange(command: command) { DirectoryReceipt($0) }
     }
 
     /// A page of people. Only managers see customers and contact details.

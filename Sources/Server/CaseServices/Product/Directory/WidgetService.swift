@@ -21,7 +21,6 @@ struct WidgetService: Sendable {
                     name: $0.name,
                     queue: QueueID($0.queue),
                     sites: $0.sites,
-                    colour: $0.colour,
                     greeting: $0.greeting,
                     privacyLink: $0.privacyLink
                 )
@@ -60,7 +59,7 @@ struct WidgetService: Sendable {
 extension WidgetRecord: PublishedItem {
     var message: Widget {
         .with {
-            ($0.name, $0.queue, $0.sites, $0.colour) = (name, queue.rawValue, sites, colour)
+            ($0.name, $0.queue, $0.sites) = (name, queue.rawValue, sites)
             ($0.greeting, $0.privacyLink) = (greeting, privacyLink)
             $0.keyMadeAtMs = keyMadeAt.rawValue
         }

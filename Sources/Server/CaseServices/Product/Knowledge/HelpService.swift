@@ -27,6 +27,14 @@ struct HelpService: Sendable {
         context.serveAnybody(&router, HelpMethods.search) { request, _ in try await search(request)
         }
         context.serveAnybody(&router, HelpMethods.read) { request, _ in try await read(request.id) }
+        context.serveAnybody(&router, HelpMethods.getLogo) { _, _ in logo() }
+    }
+
+    private func logo() -> Logo {
+        guard let logo = context.system.machine.state.logo else { return Logo() }
+        return .with {
+            ($0.path, $0.mediaType, $0.content) = (logo.path, logo.mediaType, logo.content)
+        }
     }
 
     private func list() throws -> PublicArticles {
@@ -107,7 +115,7 @@ extension PublicArticles {
         let chosen = state.widgets.first { $0.queue == queue } ?? state.widgets.first
         self.articles = articles
         (company, language) = (state.companyName, state.settings.language)
-        (widget, colour) = (chosen?.name ?? "", chosen?.colour ?? "")
+        (widget, brand) = (chosen?.name ?? "", state.brand)
         email = state.mailSender(for: queue, writtenTo: [])?.address ?? ""
     }
 }

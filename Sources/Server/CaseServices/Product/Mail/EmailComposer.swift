@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseDirectory
+import CaseLabels
 import CaseModel
 import CommonMark
 import Mail
@@ -20,6 +21,8 @@ struct EmailComposer {
     var ownSignature: String
     /// The URL of the case's page (`…/case#…`). Empty if the recipient gets none.
     var link = ""
+    /// The desk's address, from which the logo loads. Empty if it is not known.
+    var site: String
     /// The time from which the days for reopening a resolved case count.
     let now: Timestamp
 
@@ -29,6 +32,7 @@ struct EmailComposer {
     init(_ message: OutboundMessage, _ state: SystemState, now: Timestamp) {
         (self.message, self.state, self.settings, self.now) = (message, state, state.settings, now)
         sender = state.mailSender(for: message.record.queue, writtenTo: message.writtenTo)
+        site = state.settings.deskAddress
         let authors = message.isAutomatic ? "" : state.principal(message.by)?.signature ?? ""
         let queues = state.queue(message.record.queue)?.signature ?? ""
         ownSignature = authors.isEmpty ? queues : authors
@@ -79,6 +83,8 @@ struct EmailComposer {
             languageCode: t.code,
             words + actions + quotes.map { .quote($0) }
         )
+        layout.look = EmailLayout.Look(settings, logo: state.logo, at: site)
+        layout.isPersonal = !message.isAutomatic && !message.isByAI
         // The tag stays out of the subject, because Gmail begins a new conversation when the
         // subject changes.
         layout.footer = OutgoingMail.tag(of: record.id, t)
@@ -147,10 +153,9 @@ struct EmailComposer {
             blocks.append(.article(title: article.title, url: url, text: text))
         }
         guard !link.isEmpty else { return blocks }
-        let solved = link.replacing("/case#", with: "/case/works#")
         return blocks + [
             .plain(t("If one of them solved your problem, you can close your case:")),
-            .buttons([.init(t("This solved it"), solved)]),
+            .buttons([.init(t("This solved it"), choiceLink("works"))]),
         ]
     }
 
@@ -163,20 +168,20 @@ struct EmailComposer {
     private var actions: [EmailLayout.Block] {
         let isByAI = message.isByAI
         var blocks: [EmailLayout.Block] = isByAI ? [.plain(AutomaticText.aiDisclosure.text(t))] : []
+        let isAsking = message.solves && settings.asksSatisfaction
         // An AI agent's reply always asks, because only the customer can confirm its solution.
-        if !link.isEmpty, isByAI || message.solves && settings.asksSatisfaction {
+        if !link.isEmpty, isByAI || isAsking {
             blocks += [
                 .heading(t("Did this solve your problem?")),
                 .buttons([
-                    .init(t("Yes, this solved it"), link.replacing("/case#", with: "/case/works#")),
-                    .init(
-                        t("No, I still need help"),
-                        link.replacing("/case#", with: "/case/fails#")
-                    ),
+                    .init(t("Yes, this solved it"), choiceLink("works")),
+                    .init(t("No, I still need help"), choiceLink("fails")),
                 ]),
             ]
+            if isAsking { blocks += rating }
         } else if !link.isEmpty {
-            blocks.append(.buttons([.init(t("View your case"), link)]))
+            let view = EmailLayout.Button(t("View your case"), link)
+            blocks.append(message.isAutomatic ? .buttons([view]) : .link(view))
         }
         guard message.solves else {
             guard record.isLiveChat, message.isForCustomer else { return blocks }
@@ -186,6 +191,18 @@ struct EmailComposer {
             t("We have marked this case as resolved. If you still need help, reply by \($0).")
         }
         return blocks + [.note(note ?? t("We have marked this case as resolved."))]
+    }
+
+    private var rating: [EmailLayout.Block] {
+        let choices = t.ratingWords.enumerated().map { index, word in
+            EmailLayout.Button(word, choiceLink("rate/\(index + 1)"))
+        }
+        return [.heading(t("How did we do?")), .rating(choices)]
+    }
+
+    /// The link to the case's page with a choice made, which the customer confirms there.
+    private func choiceLink(_ choice: String) -> String {
+        link.replacing("/case#", with: "/case/\(choice)#")
     }
 
     /// The last full day on which a reply reopens the case, in the cluster's time zone. Nil if the

@@ -11,7 +11,8 @@ import Translations
 struct EmailPreviews: Sendable {
     /// The settings that a caller may try.
     private static let triable = [
-        "centre-name", "sender-name", "signature", "language", "satisfaction-question",
+        "centre-name", "brand-color", "website", "sender-name", "signature", "language",
+        "satisfaction-question",
     ]
     private static let exampleSite = "https://help.example.com"
 
@@ -46,6 +47,7 @@ struct EmailPreviews: Sendable {
         let isMailed = !message.mail.externalKey.isEmpty
         let site =
             settings.deskAddress.isEmpty && !isMailed ? Self.exampleSite : settings.deskAddress
+        composer.site = site
         let hasAccess = SealedToken.caseLink(to: message.record, from: .zero) != nil
         if !site.isEmpty, message.isForCustomer, hasAccess {
             composer.link = "\(site)/case#preview"

@@ -42,7 +42,7 @@ struct NotificationEmail {
         )
         let subject = cases.count == 1 ? line(cases[0], t) : t("Several cases are waiting for you")
         mail.subject = "\(subject) \(Self.tag)"
-        mail.setBody(EmailLayout(company: state.companyName, languageCode: t.code, blocks))
+        mail.setBody(EmailLayout(state, languageCode: t.code, blocks))
     }
 
     private func line(_ item: StaffNotification, _ t: Language) -> String {

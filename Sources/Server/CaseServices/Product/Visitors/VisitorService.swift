@@ -59,7 +59,7 @@ struct VisitorService: Sendable {
             user == nil && context.visitorLimits.isUsedUp(widget: widget.name, state.settings)
         return .with {
             $0.signedAs = user?.subject ?? ""
-            ($0.name, $0.colour, $0.greeting) = (widget.name, widget.colour, widget.greeting)
+            ($0.name, $0.brand, $0.greeting) = (widget.name, state.brand, widget.greeting)
             ($0.privacyLink, $0.sites) = (widget.privacyLink, widget.sites)
             ($0.company, $0.language) = (state.companyName, state.settings.language)
             $0.repliesNow = outlook.repliesNow && !wouldSuspend
@@ -73,10 +73,10 @@ struct VisitorService: Sendable {
     }
 
     @Sendable private func buttons(_: WidgetButtonsRequest, _: RPCContext) -> WidgetButtons {
-        .with {
-            $0.buttons = context.system.machine.state.widgets.map { widget in
-                .with { ($0.name, $0.colour) = (widget.name, widget.colour) }
-            }
+        let state = context.system.machine.state
+        return .with {
+            $0.buttons = state.widgets.map { widget in .with { $0.name = widget.name } }
+            $0.brand = state.brand
         }
     }
 

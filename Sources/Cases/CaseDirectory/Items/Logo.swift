@@ -1,0 +1,47 @@
+import CaseAPI
+import CaseModel
+import Primitives
+
+extension LogoRecord: DirectoryItem {
+    package static let kind = DirectoryKind(
+        subject: .logo,
+        nameField: "logo",
+        plural: "logos",
+        countMax: 1,
+        isVersioned: false
+    )
+    static let onlyName = "logo"
+    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.logoTable }
+    package var name: String { Self.onlyName }
+    package var record: SystemRecord { .logo(self) }
+
+    /// The audit log keeps only the digest, which shows that the logo has changed.
+    package var withoutSecrets: Self {
+        var logo = self
+        logo.content = []
+        return logo
+    }
+
+    package var path: String { Brand.logoFolder + digest }
+
+    package mutating func validate(in state: SystemState) throws(SystemRefusal) {
+        guard Brand.logoTypes.contains(mediaType) else {
+            throw .invalid(field: "content", reason: "takes a PNG, JPEG, GIF or WebP image")
+        }
+        digest = String(
+            Hex.encode(SHA256Digest(hashing: content).bytes).prefix(Brand.logoDigestLength)
+        )
+    }
+}
+
+extension SystemState {
+    package var logo: LogoRecord? { logoTable[TextKey(LogoRecord.onlyName)] }
+
+    /// The look that goes with `companyName`.
+    package var brand: Brand {
+        var brand = Brand()
+        (brand.color, brand.website) = (settings.brandColor, settings.website)
+        brand.logo = logo?.path ?? ""
+        return brand
+    }
+}
