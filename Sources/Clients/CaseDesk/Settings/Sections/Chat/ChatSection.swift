@@ -57,11 +57,13 @@ struct LiveChatPages: WidgetPages {
     }
 
     private func chatLine(_ widget: Widget) -> HTML {
-        """
-        <section><h2>\(t("Add the chat to your website"))</h2>\
-        <p class="soft">\(t("Paste this line into each page that should show the chat, or send it to the person who runs your website."))</p>\
-        \(code(script(widget), id: "line", copy: t("Copy code"), try: "/chat/\(widget.name)"))</section>
-        """
+        let left: HTML = #"<code translate="no">data-position="left"</code>"#
+        return """
+            <section><h2>\(t("Add the chat to your website"))</h2>\
+            <p class="soft">\(t("Paste this line into each page that should show the chat, or send it to the person who runs your website."))</p>\
+            \(code(script(widget), id: "line", copy: t("Copy code"), try: "/chat/\(widget.name)"))\
+            <p class="soft">\(t.markup("Add \(left) to put the button on the left."))</p></section>
+            """
     }
 
     private func script(_ widget: Widget, _ attributes: String = "") -> String {
@@ -74,7 +76,7 @@ struct LiveChatPages: WidgetPages {
         newKey.map { key in
             """
             <section class="callout" role="status"><b>\(t("Copy this signing key now. It is shown only once."))</b>\
-            <p>\(t("Keep it on your website's server. Anybody who has it can write in your customers' names."))</p>\
+            <p>\(t("Keep it on your website's server. Anybody who has it can read your customers' chats, and write in their names."))</p>\
             \(code(key, id: "signing-key", copy: t("Copy key")))</section>\
             <section><h2>\(t("How your website signs"))</h2>\(signing(widget))</section>
             """
@@ -91,10 +93,17 @@ struct LiveChatPages: WidgetPages {
               process.env.CHAT_SIGNING_KEY,
               { algorithm: "HS256", expiresIn: "12h" });
             """
+        let calls = """
+            window.CaseClusterChat ??= [];
+            const onSignIn = identity => CaseClusterChat.push(["identify", identity]);
+            const onSignOut = () => CaseClusterChat.push(["reset"]);
+            """
         return """
             <p class="soft">\(t("Your server signs a JWT for the signed-in customer, in any programming language, and puts it into the line."))</p>\
             \(code(sample, id: "signing", copy: t("Copy code")))\
-            \(code(script(widget, #" data-identity="${identity}""#), id: "signed-line", copy: t("Copy code")))
+            \(code(script(widget, #" data-identity="${identity}""#), id: "signed-line", copy: t("Copy code")))\
+            <p class="soft">\(t("If customers sign in and out without a page load, tell the chat:"))</p>\
+            \(code(calls, id: "sign-in-calls", copy: t("Copy code")))
             """
     }
 
