@@ -40,7 +40,7 @@ struct CaseHeader: Component {
             """
     }
 
-    /// The most pressing of the case's alert, its SLA targets and its timer.
+    /// The most pressing of the case's alert, its SLA targets, its timer and the customer's wait.
     private var deadline: HTML? {
         func line(_ cssClass: String, _ icon: Icon, _ text: HTML) -> HTML {
             #"<span class="\#(cssClass)">\#(icon.html()) \#(text)</span>"#
@@ -53,14 +53,17 @@ struct CaseHeader: Component {
             return line(target.cssClass(at: session.now), .clock, target.text(t, at: session.now))
         }
         if record.noAnswer { return line("soon", .clock, "\(t("No reply came"))") }
-        guard record.dueAtMs > 0 else { return nil }
+        let waiting = record.waitingSinceMs.map {
+            line("soft", .clock, Moment.waiting(since: $0, t, session.now).html)
+        }
+        guard record.dueAtMs > 0 else { return waiting }
         let time = Frame.time(record.dueAtMs)
         return switch record.status {
         case .assigned: line("soon", .clock, t.markup("Accept by \(time)"))
         case .parked: line("soft", .clock, t.markup("Parked until \(time)"))
         case .resolved: line("soft", .clock, t.markup("Closes \(time)"))
         case .deleted: line("soft", .clock, t.markup("Will be erased \(time)"))
-        default: nil
+        default: waiting
         }
     }
 

@@ -51,12 +51,14 @@ struct DashboardPage {
     private func path(to view: DeskView) -> String? { session.seesCases ? view.path : nil }
 
     private var metrics: HTML {
-        let oldest = board.lines.map(\.oldestAtMs).min().map { Frame.time($0) }
+        let oldest = board.lines.map(\.oldestAtMs).min().map {
+            Moment.waiting(since: $0, t, session.now).html
+        }
         let available = board.agents.count { $0.presence == .available }
         let unassigned = Figure(
             title: t("Unassigned"),
             value: "\(board.lines.reduce(0) { $0 + $1.waiting })",
-            note: oldest.map { t.markup("Oldest since \($0)") } ?? .nothing,
+            note: oldest.map { t.markup("Oldest: \($0)") } ?? .nothing,
             link: path(to: .unassigned)
         )
         let inProgress = Figure(
@@ -142,7 +144,7 @@ struct DashboardPage {
             """
             <li><a href="/desk/due/\(record.id)"><b class="cut">\(record.title)</b>\
             <small>\(missedTarget(of: record)) · \(whyOverdue(record))</small></a>\
-            <span class="due late">\(Frame.time(record.slaTargetMs ?? 0, .due))</span></li>
+            <span class="due">\(Moment.due(record.slaTargetMs ?? 0, t, session.now))</span></li>
             """
         }
         let list: HTML =
@@ -231,7 +233,8 @@ struct DashboardPage {
             return [
                 link(to: DeskView.unassigned.choosing(.queue, line.queue), queue),
                 "\(line.team.isEmpty ? t("Supervisors") : team.isEmpty ? line.team : team)",
-                "\(line.waiting)", Frame.time(line.oldestAtMs), "\(why(line.obstacle))",
+                "\(line.waiting)", Moment.waiting(since: line.oldestAtMs, t, session.now).html,
+                "\(why(line.obstacle))",
             ]
         }
         return Table(

@@ -20,6 +20,7 @@ struct Area: Sendable {
         .mentions,
         .merge,
         .navigation,
+        .preferences,
         .profiles,
         .search,
         .redact,

@@ -110,7 +110,7 @@ struct DeskRoutes: Sendable {
         _ request: Request,
         _ body: (Session) async throws -> Response
     ) async throws -> Response {
-        let t = language(of: request)
+        var t = language(of: request)
         let token = request.cookies[Session.cookieName(isSecure: isSecure)]?.value ?? ""
         let isCustomers = request.uri.path == "/my" || request.uri.path.hasPrefix("/my/")
         let signIn = (isCustomers ? SignInPage.Audience.customer : .staff).path
@@ -118,7 +118,7 @@ struct DeskRoutes: Sendable {
         var reader: Principal?
         do {
             let me = try await identify(token)
-            reader = me
+            (reader, t) = (me, Language.named(me.language) ?? t)
             var response = try await body(Session(token: token, me: me, t: t, now: now()))
             if me.sessionRenewedUntilMs > 0 {
                 try keep(token, until: me.sessionRenewedUntilMs, in: &response)

@@ -19,7 +19,7 @@ enum Frame {
         """
         <!doctype html><html lang="\(t.code)" data-unanswered="\(t("No connection. Your text is saved, and will be sent once when the server responds."))"
         data-unreadable="\(t("The file can't be read. Choose it again."))"
-        data-overdue-by="\(t("{time} overdue"))" data-overdue-since="\(t("Overdue since {time}"))"
+        data-units="\(Moment.units(t).joined(separator: "|"))"
         \(reader.map { keeper(of: $0) } ?? .nothing)><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – \(site)</title>
         <link rel="icon" href="data:,">\(area.assets.links)</head>\(body)</html>
@@ -41,20 +41,18 @@ enum Frame {
         case full
         /// The time if the date is today, otherwise the date.
         case short
-        /// Minutes remaining or overdue. Shown in red when overdue.
-        case due
     }
 
     /// Renders a timestamp given in milliseconds. The script converts it to the user's time zone
-    /// and format.
+    /// and format. Without the script it is in UTC, and the short form is the date.
     static func time(_ milliseconds: Int64, _ form: TimeForm = .full) -> HTML {
         guard milliseconds > 0 else { return .nothing }
         let date = Date(timeIntervalSince1970: Double(milliseconds) / 1_000)
         let text = date.ISO8601Format()
         let mark: HTML = form == .full ? .nothing : #" data-form="\#(form.rawValue)""#
-        return """
-            <time datetime="\(text)"\(mark)>\(String(text.prefix(16)).replacing("T", with: " "))</time>
-            """
+        let full = String(text.prefix(16)).replacing("T", with: " ") + " UTC"
+        let shown = form == .full ? full : String(text.prefix(10))
+        return #"<time datetime="\#(text)"\#(mark)>\#(shown)</time>"#
     }
 
     /// The place where the script shows drafts that can no longer be sent, to be copied.

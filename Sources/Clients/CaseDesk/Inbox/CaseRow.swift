@@ -12,7 +12,7 @@ struct CaseRow {
     let t: Language
     /// True if the signed-in user owns the case.
     let isOwners: Bool
-    /// The node's current time, used to decide whether a deadline has passed.
+    /// The node's current time.
     let now: Date
 
     /// An empty row for a case that the user can no longer see.
@@ -95,10 +95,6 @@ struct CaseRow {
             """
     }
 
-    private static func isLate(_ milliseconds: Int64, _ now: Date) -> Bool {
-        Double(milliseconds) / 1_000 < now.timeIntervalSince1970
-    }
-
     /// The marks at the end of the second line: calls, priority, alert, escalation and the owner.
     private var marks: HTML {
         let priority: HTML? =
@@ -126,26 +122,8 @@ struct CaseRow {
             #"<span class="marks">\#(record.unverifiedMark(t))\#(calls)\#(ScheduledCard.mark(of: record, t))\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
     }
 
-    /// The time at the right of the row: the due time if there is one, otherwise the time of the
-    /// customer's unanswered message, or of the last activity.
     private var due: HTML {
-        func due(_ words: HTML) -> HTML { #"<span class="due">\#(words)</span>"# }
-        let time = Frame.time(record.dueAtMs, .short)
-        switch record.status {
-        case .parked where record.dueAtMs > 0: return due(t.markup("Until \(time)"))
-        case .resolved where record.dueAtMs > 0: return due(t.markup("Closes \(time)"))
-        case .deleted where record.dueAtMs > 0: return due(t.markup("Will be erased \(time)"))
-        default:
-            let isOffer = record.status == .assigned && isOwners && record.dueAtMs > 0
-            guard let at = isOffer ? record.dueAtMs : record.slaTargetMs else {
-                let asked = record.lastMessage.flatMap { $0.customers && isTurn ? $0.atMs : nil }
-                return due(Frame.time(asked ?? record.shownAt, .short))
-            }
-            let cssClass = Self.isLate(at, now) ? "late" : "soon"
-            let title = isOffer ? t("Time to accept") : t("SLA target")
-            return
-                #"<span class="due \#(cssClass)"><span class="unseen">\#(title) </span>\#(Frame.time(at, .due))</span>"#
-        }
+        #"<span class="due">\#(record.moment(t, now, isOwners: isOwners))</span>"#
     }
 }
 

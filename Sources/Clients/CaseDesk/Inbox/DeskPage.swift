@@ -59,7 +59,9 @@ struct DeskPage {
     }
 
     private var empty: HTML {
-        WelcomePane(session: session, content: content).map {
+        var session = session
+        session.sidebar = content.sidebar
+        return WelcomePane(session: session, content: content).map {
             #"<main class="talk welcome">\#($0)</main>"#
         }
             ?? EmptyPane(session: session, view: content.view).html

@@ -12,7 +12,7 @@ struct DeskView: Hashable, Sendable {
         case unassigned
         /// The user's resolved and closed cases.
         case resolved
-        /// The resolved and closed cases of all owners. Reviewers use this list.
+        /// The resolved and closed cases of all owners. Supervisors and reviewers use this list.
         case allResolved
         case all
         /// Cases with an SLA target, earliest first.

@@ -31,26 +31,15 @@ struct EmptyPane: Component {
             return state(.filter, t("No cases match these filters"), "", clear)
         }
         switch view.kind {
-        case .mine:
-            // Only agents are assigned new cases automatically.
+        case .mine: return own
+        case .unassigned:
             let text =
                 session.me.role == .supervisor
-                ? t("No customer is waiting for you.")
-                : t(
-                    "No customer is waiting for you. While you are Available, new cases are assigned to you."
-                )
-            return state(
-                .solved,
-                t("All answered"),
-                text,
-                link(.unassigned, t("See unassigned cases"))
-            )
-        case .unassigned:
-            return state(
-                .solved,
-                t("No unassigned cases"),
-                t("New cases appear here as they arrive.")
-            )
+                ? t("New cases appear here as they arrive.")
+                : session.me.teams.isEmpty && session.me.role != .aiAgent
+                    ? t("You are in no team, so you see no team's cases. Ask an admin to add you.")
+                    : t("New cases of your teams appear here as they arrive.")
+            return state(.solved, t("No unassigned cases"), text)
         case .alerts:
             let text = t("Urgent and overdue cases appear here if their queue alerts you.")
             return state(.solved, t("No supervisor alerts"), text)
@@ -70,6 +59,38 @@ struct EmptyPane: Component {
         case .resolved, .allResolved, .all, .queue, .owner, .saved:
             return state(.inbox, t("No cases here"), "")
         }
+    }
+
+    /// Says whether customers wait in Unassigned. The stream sends it with each new count.
+    static func waiting(_ count: UInt64, _ t: Language) -> HTML {
+        let (icon, title, text): (Icon, String, String) =
+            count == 0
+            ? (.solved, t("All answered"), t("No customer is waiting for you."))
+            : (
+                .people, t("\(count) case is waiting", "\(count) cases are waiting", count: count),
+                t("Until a case is assigned, anybody in its team can take it.")
+            )
+        return #"<div id="waiting-cases">\#(icon.html())<h1>\#(title)</h1><p>\#(text)</p></div>"#
+    }
+
+    /// The state of a user who has nothing to answer.
+    private var own: HTML {
+        let me = session.me
+        let isAbsent = session.ownsCases && me.presence != .available
+        var why = ""
+        if me.role == .supervisor {
+            why = t("Supervisors are assigned only escalated cases and chats, while Available.")
+        } else if isAbsent {
+            why = t("You are \(t.word(for: me.presence)), so no cases are assigned to you.")
+        }
+        let go: HTML = """
+            <form method="post" action="/presence">\(Frame.hidden("view", view.address))\
+            <button class="\(me.role == .agent ? "primary" : "")" name="presence" value="available">\(t("Go available"))</button></form>
+            """
+        return """
+            \(Self.waiting(session.sidebar.counts[.unassigned] ?? 0, t))<p>\(why)</p>\
+            <div class="row">\(isAbsent ? go : nil)\(link(.unassigned, t("See unassigned cases")))</div>
+            """
     }
 
     private func link(_ view: DeskView, _ title: String) -> HTML {

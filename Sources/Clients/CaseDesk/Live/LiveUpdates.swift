@@ -169,8 +169,10 @@ struct LiveUpdates: Sendable {
             text.writeImmutableBuffer(ServerEvent("came", markup).bytes)
         }
         for recount in counted {
-            let markup = Navigation.count(recount.view, try await counts.finish(recount, session))
-            text.writeImmutableBuffer(ServerEvent("count", markup).bytes)
+            let count = try await counts.finish(recount, session)
+            var parts = [Navigation.count(recount.view, count)]
+            if recount.view == .unassigned { parts.append(EmptyPane.waiting(count, session.t)) }
+            for markup in parts { text.writeImmutableBuffer(ServerEvent("count", markup).bytes) }
         }
         return text
     }

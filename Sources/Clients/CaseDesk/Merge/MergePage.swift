@@ -53,7 +53,7 @@ struct MergePage {
         let rows = candidates.map { other -> HTML in
             """
             <li><a href="\(Self.path(record.id, with: other.id, view))">\(Icon.of(other.channel).html(t.word(for: other.channel)))\
-            <span class="cut"><b>\(other.title)</b> \(other.number) \(t.markedCustomer(of: other))</span>\(Frame.status(other.status, t))\(Frame.time(other.createdAtMs))</a></li>
+            <span class="cut"><b>\(other.title)</b> \(other.number) \(t.markedCustomer(of: other))</span>\(Frame.status(other.status, t))<small>\(t.markup("created \(Frame.time(other.createdAtMs))"))</small></a></li>
             """
         }
         let isSearch = !values["q"].isEmpty

@@ -3,7 +3,8 @@ import CaseLabels
 import Translations
 import WebPages
 
-/// The user's name and availability at the foot of the sidebar, and the button that signs out.
+/// The user's name and availability at the foot of the sidebar, with the ways to their own page and
+/// to sign out.
 struct Account: Component {
     let session: Session
     /// The list that a browser without scripts shows after a change of availability.
@@ -15,8 +16,13 @@ struct Account: Component {
     var html: HTML {
         let state: HTML =
             session.ownsCases ? availability : "<small>\(t.word(for: me.role))</small>"
+        let profile = t("Your profile")
+        let name: HTML =
+            session.hasPreferences
+            ? #"<a class="cut" href="\#(PreferencesPage.path)" title="\#(profile)" data-command="\#(profile)"><b>\#(me.title)</b></a>"#
+            : #"<b class="cut">\#(me.title)</b>"#
         return """
-            <div id="me">\(notice)\(Frame.face(me.title, isOurs: true))<div><b class="cut">\(me.title)</b>\(state)</div>
+            <div id="me">\(notice)\(Frame.face(me.title, isOurs: true))<div>\(name)\(state)</div>
             <form method="post" action="/signout"><button class="icon bare" aria-label="\(t("Sign out"))"
             title="\(t("Sign out"))" data-command>\(Icon.out.html())</button></form></div>
             """
@@ -42,7 +48,8 @@ struct Account: Component {
         return """
             <details class="move more" id="availability" data-commands="\(t("Availability"))">\
             <summary title="\(t("Availability"))">\(Self.light(me.presence))\(t.word(for: me.presence))\(Icon.down.html())</summary>\
-            <div><form method="post" action="/presence">\(Frame.hidden("view", view.address))\(buttons)</form></div></details>
+            <div><form method="post" action="/presence">\(Frame.hidden("view", view.address))\(buttons)</form>\
+            <a class="button" href="\(PreferencesPage.path)">\(Icon.gear.html())\(t("Profile and notifications"))</a></div></details>
             """
     }
 

@@ -10,7 +10,7 @@ struct Navigation {
         case view(DeskView)
         /// The results for these words.
         case search(String)
-        case new, board, reports, articles, aiAgent, settings, setup, none
+        case new, board, customers, reports, articles, aiAgent, settings, setup, none
     }
 
     let session: Session
@@ -51,7 +51,7 @@ struct Navigation {
             <header>\(session.seesCases ? find : nil)\(session.ownsCases ? new : nil)
             <a class="button icon bare close" href="#" aria-label="\(t("Close"))">\(Icon.close.html())</a></header>
             <div id="views" data-commands="\(t("Go to"))">\(session.seesCases ? lists : nil)\(pages)\(setup)</div>\
-            <div class="extras">\(session.seesCases ? notifications : nil)\(Palette.button(t))</div>\
+            <div class="extras">\(Palette.button(t))</div>\
             \(Account(session: session, view: view ?? .mine))</nav>
             """
     }
@@ -65,7 +65,7 @@ struct Navigation {
             (sidebar.hasSLA, .due, .clock, "G D"),
             (isSupervisor, .alerts, .warning, ""),
             (isSupervisor, .all, .texts, "G A"),
-            (true, session.ownsCases ? .resolved : .allResolved, .check, "G S"),
+            (true, role == .agent ? .resolved : .allResolved, .check, "G S"),
             (isSupervisor, .trash, .bin, ""),
         ]
         let fixed = views.filter(\.isShown).map {
@@ -90,11 +90,18 @@ struct Navigation {
             key: "G R",
             isCurrent: destination == .reports
         )
+        let customers = link(
+            ProfileListPage.path,
+            t("Customers"),
+            .person,
+            key: "G C",
+            isCurrent: destination == .customers
+        )
         let aiAgent = link("/ai-agent", t("AI agent"), .program, isCurrent: destination == .aiAgent)
         let settings = link("/settings", t("Settings"), .gear, isCurrent: destination == .settings)
         return """
             <h2>\(t("Team"))</h2>\(link("/board", t("Dashboard"), .board, key: "G B", isCurrent: destination == .board))\
-            \(session.seesReports ? reports : nil)\
+            \(session.seesReports ? reports : nil)\(session.seesCustomers ? customers : nil)\
             \(link(ArticleFrame.home, t("Articles"), .book, key: "G K", isCurrent: destination == .articles))\
             \(session.me.isAdmin || role == .supervisor ? [aiAgent, settings] : [])
             """
@@ -143,23 +150,6 @@ struct Navigation {
     /// Renders a view's case count, for both pages and live updates.
     static func count(_ view: DeskView, _ count: UInt64) -> HTML {
         #"<span class="count" id="count-\#(view.address)">\#(count)</span>"#
-    }
-
-    /// The notification settings for cases that arrive while this browser tab is hidden. The
-    /// browser stores the settings.
-    private var notifications: HTML {
-        func field(_ name: String, _ title: String) -> HTML {
-            #"<label class="row"><input type="checkbox" data-alert="\#(name)">\#(title)</label>"#
-        }
-        let refused = t(
-            "Your browser blocks notifications. Allow them in its settings for this site."
-        )
-        return """
-            <details id="alerts"><summary data-command>\(Icon.bell.html())\(t("Notifications"))</summary>
-            \(field("title", t("Count in the tab's title")))\(field("notification", t("Desktop notification")))
-            <p id="alerts-refused" class="late" role="alert" hidden>\(refused)</p>\(field("sound", t("Sound")))\
-            \(field("chat", t("Ring for chats")))\(EmailSwitch(session: session, view: view ?? .mine))</details>
-            """
     }
 }
 

@@ -19,14 +19,6 @@ extension DeskRoutes {
             }
             return .redirect(to: (DeskView(form["view"]) ?? .mine).path)
         }
-        form(router, "notifications") { session, _, _, form in
-            try await client.directory.setEmailNotifications(
-                form.given("email") != nil,
-                language: session.t.code,
-                options: CaseCallOptions(token: session.token)
-            )
-            return .redirect(to: (DeskView(form["view"]) ?? .mine).path)
-        }
         form(router, "here") { session, _, _, form in
             let options = CaseCallOptions(token: session.token)
             try await client.directory.stay(typingOn: CaseID(form["case"]), options: options)

@@ -8,7 +8,10 @@ import WebPages
 enum ProblemBanner {
     /// Renders the banner. It is hidden, not absent, while all is well, so that a script can
     /// replace it.
-    static func html(_ problems: [Problem], _ session: Session) -> HTML {
+    static func html(_ all: [Problem], _ session: Session) -> HTML {
+        // Others can neither see nor restore these cases.
+        let mayReview = session.me.role == .supervisor || session.me.isAdmin
+        let problems = all.filter { $0.kind != .suspendedCases || mayReview }
         guard !problems.isEmpty else { return #"<aside id="problems" hidden></aside>"# }
         let t = session.t
         let rows = problems.enumerated().map { index, problem -> HTML in

@@ -6,6 +6,8 @@ import { fetchWhole } from "../Frame/pending.js";
 const { reader } = document.documentElement.dataset;
 const place = `alerts ${reader}`;
 const wishes = { title: true, notification: false, sound: false, chat: true, ...JSON.parse(localStorage.getItem(place)) };
+// The switches have a page of their own, which may be open in another tab.
+addEventListener("storage", ({ key, newValue }) => key === place && Object.assign(wishes, JSON.parse(newValue)));
 const tabs = reader && new BroadcastChannel(place);
 
 // The tab title shows the user's case count, and a dot while there is an unseen case.
@@ -108,7 +110,7 @@ document.addEventListener("change", async ({ target: field }) => {
 document.addEventListener("change", async ({ target: { form } }) => {
   if (form?.id !== "email-switch") return;
   const answer = await fetchWhole(form.action, { method: "POST", body: new URLSearchParams(new FormData(form)) }).catch(() => null);
-  if (!answer?.ok || !new URL(answer.url).pathname.startsWith("/desk/")) form.submit();
+  if (!answer?.ok || new URL(answer.url).pathname !== location.pathname) form.submit();
 });
 
 export function begin() {

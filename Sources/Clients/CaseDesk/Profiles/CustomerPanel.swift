@@ -96,9 +96,9 @@ struct CustomerPanel {
         let elsewhere = t.casesOfOtherTeams(opened.otherTeamsCaseCount)
         guard !opened.others.isEmpty || elsewhere != nil else { return nil }
         let rows = opened.others.map { other -> HTML in
-            let state: HTML =
-                other.closedAtMs > 0
-                ? Frame.time(other.shownAt, .short) : "<small>\(t.word(for: other.status))</small>"
+            let words: HTML =
+                other.closedAtMs > 0 ? other.moment(t, session.now) : "\(t.word(for: other.status))"
+            let state: HTML = "<small>\(words)</small>"
             return """
                 <li><a href="\(view.path)/\(other.id)">\(other.channelIcon(t))<b class="cut">\(other.title)</b>\(state)\
                 \(other.unverifiedMark(t))</a></li>

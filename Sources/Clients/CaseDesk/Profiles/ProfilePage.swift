@@ -30,7 +30,7 @@ struct ProfilePage {
             in: .profiles,
             title: title,
             reader: session.me,
-            body: Navigation(session: session, destination: .none)
+            body: Navigation(session: session, destination: .customers)
                 .body(title, #"<main class="page person">\#(content)</main>"#)
         )
     }

@@ -13,6 +13,10 @@ extension DeskRoutes {
     private static let matchesMax: UInt32 = 20
 
     fileprivate func addProfiles(to router: DeskRouter) {
+        staffPage(router, RouterPath(ProfileListPage.path)) { session, request, _ in
+            guard session.seesCustomers else { return .redirect(to: Self.home(of: session.me)) }
+            return try await listProfiles(session, Form(session.t, FormValues(query: request)))
+        }
         addProfilePage(router, "") { session, customer, query in
             var page = try await profilePage(session, customer, from: query["from"])
             page.done = query["done"]
@@ -35,6 +39,24 @@ extension DeskRoutes {
                 .id
         }
         addCustomerData(to: router)
+    }
+
+    private func listProfiles(_ session: Session, _ given: Form) async throws -> Response {
+        var (form, found) = (given, ListCustomersResponse())
+        do throws(CaseClientError) {
+            found = try await client.customers.list(
+                matching: form["q"],
+                pageSize: ProfileListPage.customersShown,
+                pageToken: form["from"],
+                options: CaseCallOptions(token: session.token)
+            )
+        } catch {
+            guard Self.isForms(error) else { throw error }
+            guard error.field == "words" else { return .redirect(to: ProfileListPage.path) }
+            form.reject(error, fields: ["words": "q"])
+        }
+        let page = ProfileListPage(session: session, form: form, found: found)
+        return html(page.html, status: form.isValid ? .ok : .badRequest)
     }
 
     /// Adds a page below `/customers/ID`. `body` gets the customer and the query.

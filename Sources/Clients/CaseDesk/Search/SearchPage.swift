@@ -126,10 +126,11 @@ struct SearchPage {
             ? "<p>\(t.customer(of: record)) \(record.unverifiedMark(t))</p>" : nil
         let status =
             record.isMerged ? t("Merged", context: "status") : t.word(for: record.status)
+        let created = t.markup("created \(Frame.time(record.createdAtMs, .short))")
         return """
             <li>\(BulkBar.checkbox(record, t))<a href="\(path(to: hit))">\(Icon.of(record.channel).html(t.word(for: record.channel)))\
             <b class="cut">\(Self.marked(hit.title))</b><small translate="no">\(record.number)</small><span class="tag">\(status)</span>\
-            \(Frame.time(record.createdAtMs, .short))\(passages)\(customer)</a></li>
+            <small class="when">\(created)</small>\(passages)\(customer)</a></li>
             """
     }
 
