@@ -1,3 +1,4 @@
+import CaseClient
 import CaseModel
 import Hummingbird
 import WebPages
