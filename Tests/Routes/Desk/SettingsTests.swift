@@ -114,7 +114,7 @@ import Testing
             try await node.add("nils", .supervisor)
             let nils = try await node.signIn("nils")
             try await nils.visit("/settings")
-            try await nils.go("Add saved reply")
+            try await nils.go("Saved replies and macros", "Add saved reply")
             try await nils.submit(["name": "Restart / router?", "text": "Hello {customer}!"])
             try await nils.go("Restart / router?")
             try await nils.submit(["name": "Restart"])
@@ -160,6 +160,7 @@ import Testing
         try await node.ctl("agent add mia --role supervisor --admin --display-name 'Mia Ek'")
         let mia = try await node.signIn("mia")
         try await mia.click("Settings", in: "#nav")
+        try await mia.go("General")
         return mia
     }
 

@@ -39,7 +39,7 @@ struct SettingsMenu: Component {
             let (title, summary) = group.words(t)
             let heading: HTML =
                 current == nil ? "<h2>\(title)</h2><p>\(summary)</p>" : "<p>\(title)</p>"
-            return #"<div role="group" aria-label="\#(title)">\#(heading)\#(links)</div>"#
+            return "<div>\(heading)\(links)</div>"
         }
         let title: HTML? = current == nil ? nil : "<b>\(t("Settings"))</b>"
         return #"<nav aria-label="\#(t("Settings"))">\#(title)\#(groups)</nav>"#
