@@ -22,7 +22,7 @@ SCALARS = {
 }
 INTRODUCTION = [
     "Every call is a POST of one JSON object, with the headers `Content-Type: application/json` and `Authorization: Bearer TOKEN`. "
-    "An admin creates tokens at the desk, under Settings, API tokens. Clients of the Connect protocol work too. "
+    "An admin creates tokens at the desk, under Settings → API tokens. Clients of the Connect protocol work too. "
     "In the examples, `$DESK` is the address of the desk, such as `https://help.example.com`.",
     "A field may be spelled `caseId` or `case_id`. Responses leave out fields that are empty, 0 or false. Numbers of 64 bits are strings, "
     "times are milliseconds since 1970, and bytes are in base64.",
