@@ -44,6 +44,8 @@ struct RefusalNotice: Component {
             let all = Set(entries.filter(isTheirs).map(log.author))
             return all.isEmpty ? nil : all.sorted().joined(separator: ", ")
         }
+        // A reply's own command may also take the case or set it to Pending.
+        let replies = Set(entries.filter { $0.kind == .comment }.map(\.version))
         let sentences = [
             names { $0.kind == .comment && $0.isByStaff }.map {
                 t("\($0) replied in the meantime.")
@@ -51,7 +53,7 @@ struct RefusalNotice: Component {
             names { $0.kind == .comment && !$0.isByStaff }.map {
                 t("\($0) sent a new message in the meantime.")
             },
-            names { $0.kind != .comment && $0.isByStaff }.map {
+            names { !replies.contains($0.version) && $0.isByStaff }.map {
                 t("\($0) updated this case in the meantime.")
             },
         ].compactMap(\.self)
