@@ -9,7 +9,7 @@ import urllib.request
 
 from playwright.sync_api import expect
 
-from cluster import DESK, OPERATIONS, until
+from cluster import CASENODE, DESK, OPERATIONS, until
 
 # See the desk's pending.js. A page without the desk's script has settled when it has loaded.
 IS_SETTLED = """() => document.readyState === "complete"
@@ -44,14 +44,15 @@ def box_of(part):
 class Node:
     """The only node of a cluster. Callers hold their tokens as text, as the desk shows them."""
 
-    def __init__(self, cluster, *options):
+    def __init__(self, cluster, *options, program=CASENODE):
+        self.program = program
         cluster.call_seconds, cluster.protection, self.options = 10, lambda _: ["--plaintext"], options
         self.cluster, self.work, self.address = cluster, cluster.work, f"http://{cluster.address(1, DESK)}"
         self.start()
         self.token = cluster.token_file("admin").read_text().strip()
 
     def start(self):
-        self.cluster.start([1], "--log-level", "error", *self.options)
+        self.cluster.start([1], "--log-level", "error", *self.options, program=self.program)
         assert f"desk: {self.address}" in self.cluster.log(1)
 
     def kill(self):
