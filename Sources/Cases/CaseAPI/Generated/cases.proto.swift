@@ -1885,10 +1885,12 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var problems: [Problem] = []
         internal var hint: ChatHint?
         internal var actorName: String = ""
+        internal var presence: Presence?
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(210, self.presence)
             writer.plain(96, self.actorName)
             writer.optional(95, self.hint)
             writer.repeated(20, self.problems)
@@ -1926,6 +1928,7 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
             self.problems = try reader.allKnown(20)
             self.hint = try reader.known(95)
             self.actorName = try reader.plain(96)
+            self.presence = try reader.known(210)
         }
     }
 
@@ -2021,6 +2024,12 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.actorName }
         _modify { Box.makeUnique(&box); yield &box.value.actorName }
     }
+    /// The caller's availability. Set in the heartbeats of a desk's watch, which gets one within a second
+    /// after each change.
+    public var presence: Presence? {
+        get { box.value.presence }
+        _modify { Box.makeUnique(&box); yield &box.value.presence }
+    }
 
     public init(
     ) {
@@ -2033,7 +2042,7 @@ public struct WatchEvent: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems", 95: "hint", 96: "actor_name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "resume_token", 2: "case_id", 3: "version", 4: "at", 5: "action", 6: "status", 7: "owner", 8: "actor", 9: "gone", 10: "heartbeat", 11: "queue", 12: "team", 14: "needs_your_help", 13: "before", 20: "problems", 95: "hint", 96: "actor_name", 210: "presence"] }
 
     /// The case.
     public var caseID: CaseID? {
@@ -2096,10 +2105,17 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     public var perQueue: ListRequest?
     /// If true, the response lists the caller's saved views with their counts.
     public var views: Bool = false
+    /// Leaves out the displayed case's entries up to this number.
+    public var afterNumber: UInt64 = 0
+    /// If true, the caller has the saved replies and the people already. The response then has no saved
+    /// replies, and of the people only those whom it names, and a member of each team.
+    public var isUpdate: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(212, self.isUpdate)
+        writer.plain(211, self.afterNumber)
         writer.plain(210, self.views)
         writer.optional(70, self.perQueue)
         writer.plain(6, self.customersCases)
@@ -2119,9 +2135,11 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
         self.customersCases = try reader.plain(6)
         self.perQueue = try reader.optional(70)
         self.views = try reader.plain(210)
+        self.afterNumber = try reader.plain(211)
+        self.isUpdate = try reader.plain(212)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue", 210: "views"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue", 210: "views", 211: "after_number", 212: "is_update"] }
 
     /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
     /// caller is viewing the case.

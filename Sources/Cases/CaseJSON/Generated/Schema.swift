@@ -1280,6 +1280,7 @@ field WatchEvent 14 needs_your_help needsYourHelp bool plain
 field WatchEvent 20 problems problems Problem repeated
 field WatchEvent 95 hint hint ChatHint plain
 field WatchEvent 96 actor_name actorName string plain
+field WatchEvent 210 presence presence Presence plain
 field WatchPlace 1 status status CaseStatus plain
 field WatchPlace 2 owner owner string plain
 field WatchPlace 3 queue queue string plain
@@ -1293,6 +1294,8 @@ field DeskRequest 5 entries entries uint64 plain
 field DeskRequest 6 customers_cases customersCases uint32 plain
 field DeskRequest 70 per_queue perQueue ListRequest optional
 field DeskRequest 210 views views bool plain
+field DeskRequest 211 after_number afterNumber uint64 plain
+field DeskRequest 212 is_update isUpdate bool plain
 field DeskResponse 1 counts counts uint64 repeated
 field DeskResponse 2 waiting waiting QueueCount repeated
 field DeskResponse 3 opened opened Case optional

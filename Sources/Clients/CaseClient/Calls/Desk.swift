@@ -22,13 +22,12 @@ extension CaseClient.Cases {
             page.principals.principals = try await client.directory.principals(options: options)
         }
         guard let record = page.opened else { return page }
-        if isCut || page.replies.more {
+        if isCut && !query.isUpdate || page.replies.more {
             page.replies.replies = try await client.directory.replies(options: options)
         }
         if isCut || page.history.more {
-            let after =
-                page.history.entries.last?.number ?? record.entryCount
-                - min(record.entryCount, query.entries)
+            let older = record.entryCount - min(record.entryCount, query.entries)
+            let after = page.history.entries.last?.number ?? max(older, query.afterNumber)
             for try await entry in entries(of: record.id, after: after, options: options) {
                 page.history.entries.append(entry)
             }

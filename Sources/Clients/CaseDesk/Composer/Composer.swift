@@ -38,8 +38,10 @@ struct Composer: Component {
             t: t,
             replies: opened.replies,
             agent: session.me.title,
-            queues: mayReply ? content.allQueues : nil
+            queues: mayReply ? content.allQueues : nil,
+            omitsReplies: opened.omitsReplies
         )
+        let macros = MacroField(t: t, replies: opened.replies, omitsReplies: opened.omitsReplies)
         let greeting = Greeting(of: record, profileName: opened.customer?.profileName ?? "")
         // Tab leads from the text straight to "Send", so the tools come last in the markup.
         return """
@@ -47,7 +49,7 @@ struct Composer: Component {
             novalidate data-live data-case="\(record.id)">\(ActionForms.frame(record, content.view, client))\(Frame.hidden("other", ""))\(article)
             <header>\(reply)\(tab("note", t("Internal note"), "N", isChosen: isNote))\
             <small class="as-note">\(t("The customer does not see it"))</small>\(mayReply ? addressing : nil)</header>
-            \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(mayReply ? MacroField(t: t, replies: opened.replies).html : nil)\(tools.panels)
+            \(mayReply ? copies : nil)\(mayReply ? suggestion : nil)\(text)\(mayReply ? macros.html : nil)\(tools.panels)
             <footer><div id="ways" data-customer="\(greeting.name)" data-first-name="\(greeting.firstName)" \
             data-number="\(record.number.digits)" data-reply="\(toCustomer)" data-note="\(toTeam)" \
             data-news="\(t("A new message has arrived while you were writing."))">\(mayReply ? sendButtons : nil)\

@@ -69,7 +69,8 @@ extension DeskRoutes {
                     on: CaseID(checking: caseID),
                     values
                 )
-                // A line of a chat needs no list in its response.
+                // The stream of events brings a chat's line, and the list's new row.
+                guard values["only"] != "receipt" else { return Response(status: .noContent) }
                 let part = values["only"] == "case" ? "?only=case" : ""
                 return .redirect(to: "/desk/\(view.address)/\(caseID)\(part)")
             } catch let error as CaseClientError where Self.isForms(error) {

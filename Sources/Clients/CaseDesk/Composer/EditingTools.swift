@@ -16,6 +16,8 @@ struct EditingTools {
     /// The queues, for the words of a macro's steps. Nil if the form can't run steps; it then offers
     /// no macros.
     var queues: [Queue]?
+    /// See `Desk.Opened.omitsReplies`.
+    var omitsReplies = false
 
     /// The parts that appear around the text while they have something to show.
     var panels: HTML {
@@ -34,7 +36,7 @@ struct EditingTools {
             ? #"<p class="soft">\#(t("There are no saved replies yet. A supervisor adds them in Settings."))</p>"#
             : #"<ul role="listbox" id="saved-list" aria-label="\#(t("Saved replies"))">\#(options)</ul>"#
         return """
-            <div id="saved" data-agent="\(agent)" hidden>\(list)</div>\
+            <div id="saved" data-agent="\(agent)" hidden\(Frame.keep(if: omitsReplies))>\(omitsReplies ? .nothing : list)</div>\
             <div class="attach" data-remove="\(t("Remove \("{}")"))" data-limit="\(t("At most 20 files, of 25 MB in all."))"><span></span></div>
             """
     }

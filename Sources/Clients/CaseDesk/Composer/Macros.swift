@@ -15,6 +15,8 @@ struct MacroField: Component {
 
     let t: Language
     let replies: [SavedReply]
+    /// See `Desk.Opened.omitsReplies`.
+    var omitsReplies = false
 
     /// Returns nil if the field has too many steps, or one that can't be read.
     static func steps(in values: FormValues) -> MacroSteps? {
@@ -44,7 +46,7 @@ struct MacroField: Component {
         }
         return """
             <input name="steps" class="as-reply" hidden><div id="steps" class="as-reply" role="group" aria-label="\(t("Steps that run when you send"))" \
-            aria-live="polite" data-remove="\(t("Remove \("{}")"))" data-done="\(t("Macro applied"))"></div><div class="stock">\(commands)</div>
+            aria-live="polite" data-remove="\(t("Remove \("{}")"))" data-done="\(t("Macro applied"))"></div><div class="stock"\(Frame.keep(if: omitsReplies))>\(commands)</div>
             """
     }
 }

@@ -30,7 +30,6 @@ document.addEventListener("input", ({ target }) => {
 });
 document.addEventListener("submit", () => { hinted = {}; }, true);
 
-// The mark is on the pane, because an update replaces the line that shows it.
 let typingTimer;
 const showTyping = isTyping => document.querySelector("main")?.toggleAttribute("data-typing", isTyping);
 document.addEventListener("chat:typing", () => {

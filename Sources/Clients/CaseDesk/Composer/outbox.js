@@ -8,7 +8,8 @@
 import { make, showStrip } from "../Components/strip.js";
 import { draftOf, formNamed, keep, putBack, received, renewKey, restored } from "../Frame/drafts.js";
 import { drop, showFiles } from "../Frame/files.js";
-import { chatOf, markErrors, opened, parse, refresh, say, show, whileUnderWay } from "../Frame/regions.js";
+import { parse } from "../Frame/morph.js";
+import { chatOf, markErrors, opened, refresh, say, show, shownCase, whileUnderWay } from "../Frame/regions.js";
 import { collect, gates, isAccepted, isSilence, isWriting, refused, untilAnswered, upload } from "../Frame/sending.js";
 import { reader, store, stored, storedNames } from "../Frame/storage.js";
 import { visit } from "../Frame/visits.js";
@@ -23,6 +24,8 @@ const keepAliveBytesMax = 60_000;
 const repeatMillisecondsMax = 23 * 3_600_000;
 // A check that takes longer is skipped: sending finds the same refusals.
 const checkMilliseconds = 3000;
+// The stream brings a chat's line back well within this time, unless it is lost.
+const echoMilliseconds = 1000;
 
 // This page's messages that the server has not answered yet.
 const held = new Set();
@@ -41,7 +44,7 @@ async function discard(message) {
 
 function post(message, options) {
   if (!localStorage.getItem(markOf(message))) localStorage.setItem(markOf(message), Date.now());
-  return fetchWhole(message.target, { method: "POST", body: new URLSearchParams(message.body), ...options });
+  return fetchWhole(message.target, { method: "POST", body: new URLSearchParams(message.body), headers: shownCase("case"), ...options });
 }
 
 function messageOf(sent, words, choose) {
@@ -57,14 +60,16 @@ function messageOf(sent, words, choose) {
 // Takes a chat's line out of the form, which is ready for the next one at once.
 function sendLine(form, button, words) {
   const sent = collect(form, button);
-  sent.body.set("only", "case");
+  sent.body.set("only", "receipt");
   const message = messageOf(sent, words, () => {}), earlier = waitFor(message.target), line = showPendingLine(sent.body.get("text"));
   held.add(message);
   message.done = withLock(message.name, async () => {
     const refusal = await earlier ? await untilAnswered(() => upload(sent)) : {};
     if (!refusal && hasFiles(sent)) await save(Object.assign(message, { body: String(sent.body) }));
     const isSent = refusal ? await giveBack(message, refusal.answer && refusal) : await deliver(message);
-    line.remove();
+    // `chat.js` removes the pending line when the stored one arrives.
+    if (isSent) setTimeout(() => line.isConnected && refresh("case").then(() => line.remove()), echoMilliseconds);
+    else line.remove();
     return isSent;
   });
   save(message);
@@ -85,6 +90,7 @@ function showPendingLine(text) {
 // Takes the form's text out of it, and sends it when the time for undo is over.
 function hold(form, button, { delay, ...words }) {
   const sent = collect(form, button), choice = Promise.withResolvers(), { case: id } = form.dataset;
+  if (id) sent.body.set("only", "case");
   const message = messageOf(sent, { ...words, ...wordsFor(sent) }, choice.resolve), earlier = waitFor(message.target);
   for (const other of held) other.choose("send");
   held.add(message);

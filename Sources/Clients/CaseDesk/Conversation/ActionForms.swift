@@ -171,7 +171,7 @@ struct ActionForms {
                 hint: hint,
                 isRequired: true
             )
-        case .entry: return form.field(name, t("Message to forward"), .select(forwardChoices))
+        case .entry: return menu(name, t("Message to forward"), forwardChoices, form)
         case .mark:
             let ratings = (1...5).reversed().map { ("\($0)", "\($0) / 5") }
             return form.field(name, t("Rating"), .select(ratings))
@@ -180,8 +180,8 @@ struct ActionForms {
             let label = t("Erase all messages and customer details. This can't be undone.")
             return form.field(name, label, .checkbox, isRequired: true)
         case .agent:
-            return form.field(name, t("Assign to"), .select(agents.map { ($0.name, $0.title) }))
-        case .queue: return form.field("to", t("Transfer to"), .select(transferChoices))
+            return menu(name, t("Assign to"), agents.map { ($0.name, $0.title) }, form)
+        case .queue: return menu("to", t("Transfer to"), transferChoices, form)
         case .target:
             let teams = Set(content.allQueues.map(\.team)).sorted().map {
                 ($0, t("Team: \(content.allQueues.title(ofTeam: $0))"))
@@ -189,6 +189,22 @@ struct ActionForms {
             return form.field(name, t("Escalate to"), .select([("", t("A supervisor"))] + teams))
         case .until: return until(form)
         }
+    }
+
+    /// A select whose options no update holds. The script fetches them when its form opens.
+    private func menu(
+        _ name: String,
+        _ label: String,
+        _ options: [Field.Option],
+        _ form: CaseForm
+    ) -> HTML {
+        let attributes: HTML = "data-menu\(Frame.keep(if: content.isUpdate))"
+        return form.field(
+            name,
+            label,
+            .select(content.isUpdate ? [] : options),
+            attributes: attributes
+        )
     }
 
     private var forwardChoices: [Field.Option] {

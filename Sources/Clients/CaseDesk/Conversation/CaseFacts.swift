@@ -17,7 +17,9 @@ struct CaseFacts: Component {
 
     var html: HTML {
         let panel = CustomerPanel(session: session, opened: opened, view: content.view)
-        let facts = facts.map { "<dt>\($0.0)</dt><dd>\($0.1)</dd>" as HTML }
+        let first = [(t("Priority"), priority), (t("Queue"), queue), (t("Tags"), tags)]
+        let facts: HTML =
+            "\(first.map(Self.row))\(Self.sla(of: record, session))\(further.map(Self.row))"
         let copy = t("Copy the case number")
         return """
             <div id="customer"><section>\(panel.html)<div class="edits">\(CustomerControl(facts: self).html)</div></section>
@@ -27,12 +29,23 @@ struct CaseFacts: Component {
             """
     }
 
-    private var facts: [(String, HTML)] {
-        var facts = [(t("Priority"), priority), (t("Queue"), queue), (t("Tags"), tags)]
+    /// The name lets the morph tell the rows apart when one comes or goes.
+    private static func row(_ fact: (String, HTML)) -> HTML {
+        #"<dt data-name="\#(fact.0)">\#(fact.0)</dt><dd data-name="\#(fact.0)">\#(fact.1)</dd>"#
+    }
+
+    /// The row of the SLA targets. Its place is always there, because a chat's line can fill it.
+    static func sla(of record: Case, _ session: Session) -> HTML {
+        let t = session.t
         let deadlines = SLADeadline.all(of: record).map { deadline -> HTML in
             #"<span class="\#(deadline.cssClass(at: session.now))">\#(deadline.text(t, at: session.now))</span>"#
         }
-        if !deadlines.isEmpty { facts.append((t("SLA"), "\(deadlines)")) }
+        let content: HTML = deadlines.isEmpty ? .nothing : row((t("SLA"), "\(deadlines)"))
+        return #"<div id="sla">\#(content)</div>"#
+    }
+
+    private var further: [(String, HTML)] {
+        var facts: [(String, HTML)] = []
         if let wait = record.externalWait { facts.append((t("Waiting on"), "\(wait.party)")) }
         // The visitor's browser names the page, so it is no link.
         if record.visitor != nil, let page = record.channelInfo.first(where: { $0.name == "page" })

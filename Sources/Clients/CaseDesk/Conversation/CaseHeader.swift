@@ -34,13 +34,35 @@ struct CaseHeader: Component {
             \(Icon.back.html())</a><h1>\(title)</h1><span id="number" class="soft" translate="no">\(record.number)</span>
             <div id="moves" data-case="\(record.id)" data-version="\(record.version)">
             <div class="facts">\(Icon.of(record.channel).html(t.word(for: record.channel)))\(record.unverifiedMark(t))\(Frame.status(record.status, t)) \(owner)</div>
-            <div class="deadline">\(deadline)</div>\(bar)</div>\(viewers)
+            \(CaseDeadline(session: session, record: record))\(bar)</div>\(viewers)
             <a class="button icon bare about-case" href="#about" aria-label="\(details)" title="\(details)">\
             \(Icon.person.html())</a>\(hint)</header>
             """
     }
 
-    /// The most pressing of the case's alert, its SLA targets, its timer and the customer's wait.
+    private var viewers: HTML {
+        let names = readers.map { content.name(of: $0) }.joined(separator: ", ")
+        let sentence = t("Also viewing: \(names)")
+        let words: HTML? =
+            names.isEmpty
+            ? nil
+            : """
+            \(Icon.eye.html())<span class="cut" aria-hidden="true" title="\(sentence)">\(names)</span>\
+            <span class="unseen">\(sentence)</span>
+            """
+        return #"<small class="row" id="readers" role="status">\#(words)</small>"#
+    }
+}
+
+/// The most pressing of a case's alert, its SLA targets, its timer and the customer's wait.
+struct CaseDeadline: Component {
+    let session: Session
+    let record: Case
+
+    private var t: Language { session.t }
+
+    var html: HTML { #"<div class="deadline" id="deadline">\#(deadline)</div>"# }
+
     private var deadline: HTML? {
         func line(_ cssClass: String, _ icon: Icon, _ text: HTML) -> HTML {
             #"<span class="\#(cssClass)">\#(icon.html()) \#(text)</span>"#
@@ -65,19 +87,6 @@ struct CaseHeader: Component {
         case .deleted: line("soft", .clock, t.markup("Will be erased \(time)"))
         default: waiting
         }
-    }
-
-    private var viewers: HTML {
-        let names = readers.map { content.name(of: $0) }.joined(separator: ", ")
-        let sentence = t("Also viewing: \(names)")
-        let words: HTML? =
-            names.isEmpty
-            ? nil
-            : """
-            \(Icon.eye.html())<span class="cut" aria-hidden="true" title="\(sentence)">\(names)</span>\
-            <span class="unseen">\(sentence)</span>
-            """
-        return #"<small class="row" id="readers" role="status">\#(words)</small>"#
     }
 }
 

@@ -32,7 +32,8 @@ struct CasePane {
                 client: client
             ),
             customerChangedAt: opened.entries.customerChangedAt,
-            editsArticles: session.ownsCases
+            editsArticles: session.ownsCases,
+            isContinuation: opened.isContinuation
         )
         let forms = ActionForms(
             t: t,
@@ -63,8 +64,9 @@ struct CasePane {
             client: client,
             refused: reply
         )
+        let isCut = opened.entries.first?.number ?? 1 > 1 || opened.merged.isCut
         let cut: HTML? =
-            opened.entries.first?.number ?? 1 > 1 || opened.merged.isCut
+            isCut && !opened.isContinuation
             ? #"<li class="entry event"><a class="link" href="?all=1">\#(t("Show earlier messages"))</a></li>"#
             : nil
         let conversation = MergedConversation(
@@ -86,7 +88,7 @@ struct CasePane {
         return """
             <main class="talk">\(header)
             <div class="log" tabindex="0" role="region" aria-label="\(t("Conversation"))">
-            <ol class="entries" id="log"\(announces)>\(cut)\(conversation)\
+            <ol class="entries" id="log"\(log.place(of: opened.entries))\(announces)>\(cut)\(conversation)\
             \(scheduled)\(MentionReceipt(session: session, record: record))\(SampleNotice(session: session, record: record))</ol></div>\(VisitorStatus(t: t, record: record))\(notice)\
             \(composer)</main>
             <aside class="about" id="about" aria-label="\(t("Customer and case details"))"><a class="button icon bare close" href="#"

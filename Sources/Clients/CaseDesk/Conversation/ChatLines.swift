@@ -12,15 +12,20 @@ struct ChatLines {
     /// The last line drawn, while nothing else has followed it.
     private var previous: CaseEntry?
 
-    init(_ log: ConversationLog) { self.log = log }
+    /// `shown` is the entry before the first one to draw, if the browser has it.
+    init(_ log: ConversationLog, after shown: CaseEntry?) {
+        self.log = log
+        if let shown, contains(shown) { previous = shown }
+    }
 
     private var t: Language { log.t }
 
     /// Whether the entry was written in the chat, and not in an email that came later.
-    func contains(_ entry: CaseEntry) -> Bool {
-        guard log.record.chat != nil, [.created, .comment].contains(entry.kind) else {
-            return false
-        }
+    func contains(_ entry: CaseEntry) -> Bool { log.record.chat != nil && Self.isLine(entry) }
+
+    /// The same for an entry of a case that began in a widget's chat.
+    static func isLine(_ entry: CaseEntry) -> Bool {
+        guard [.created, .comment].contains(entry.kind) else { return false }
         if entry.kind == .created || entry.replyState != nil { return true }
         return entry.role == .requester && entry.fact("channel") != "email"
             && entry.linkSentTo.isEmpty
@@ -57,7 +62,8 @@ struct ChatLines {
     /// own, so that a screen reader does not repeat a line when its state changes.
     mutating func end() -> [HTML] {
         defer { previous = nil }
-        guard let state = previous?.replyState else { return [] }
+        guard let last = previous, let state = last.replyState else { return [] }
+        let unseen: HTML? = state == .seen ? nil : " data-unseen"
         let (cssClass, icon, words): (String, Icon, String) =
             switch state {
             case .sent: ("", .clock, t("Not seen yet"))
@@ -66,7 +72,7 @@ struct ChatLines {
             case .noAddress: ("late", .warning, t("Not seen, no address"))
             }
         return [
-            #"<li class="entry event receipt"><span class="\#(cssClass)">\#(icon.html()) \#(words)</span></li>"#
+            #"<li class="entry event receipt" id="receipt-\#(log.id(of: last))"\#(unseen)><span class="\#(cssClass)">\#(icon.html()) \#(words)</span></li>"#
         ]
     }
 }

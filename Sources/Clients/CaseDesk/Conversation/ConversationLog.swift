@@ -24,6 +24,10 @@ struct ConversationLog {
     var isOfMergedCase = false
     /// True if replies have links that start or improve an article.
     var editsArticles = false
+    /// True if the browser has the items up to that of the first entry, so that only the later ones are
+    /// rendered. Each item that can be continued has `data-number`. One that will change without an
+    /// entry of its own has `data-unsettled`, and so the browser asks for it again.
+    var isContinuation = false
 
     /// The sides of a conversation. Each has its own background.
     private enum Side {
@@ -61,7 +65,16 @@ struct ConversationLog {
 
     /// Renders the list items. The first message that `reader` has not read gets `data-unread`.
     func entries(_ entries: [CaseEntry], for reader: String? = nil) -> [HTML] {
-        linksBefore + self.entries(entries, in: entries.indices, for: reader) + linksAfter
+        let range = entries.indices.dropFirst(isContinuation ? 1 : 0)
+        let before = isContinuation ? [] : linksBefore
+        return before + self.entries(entries, in: range, for: reader) + linksAfter
+    }
+
+    /// The list's attribute that says where `entries` begin.
+    func place(of entries: [CaseEntry]) -> HTML {
+        guard let first = entries.first else { return .nothing }
+        return isContinuation
+            ? #" data-after="\#(id(of: first))""# : #" data-first="\#(first.number)""#
     }
 
     /// Renders the entries in `range`. The others tell of their deliveries and calls.
@@ -86,7 +99,7 @@ struct ConversationLog {
         let calls = CallEntry.all(in: entries, self)
         var lines: [HTML] = []
         var steps: [Step] = []
-        var chat = ChatLines(self)
+        var chat = ChatLines(self, after: isContinuation ? entries.first : nil)
         let (articles, handOvers) = (
             ArticleLinks(self, entries), HandOverCard.all(in: entries, self)
         )
@@ -193,7 +206,7 @@ struct ConversationLog {
         let mentions = NoteMentions(entry: entry, name: name)
         let body = MessageBody(t: t, caseID: record.id, entry: entry, highlighted: mentions.text)
         return """
-            <li class="entry\(side.cssClass)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
+            <li class="entry\(side.cssClass)" data-number="\(entry.number)"\(mark)>\(face)<header><b>\(author)</b>\(Frame.time(entry.arrivedAtMs > 0 ? entry.arrivedAtMs : entry.atMs))
             \(channel(of: entry))<span>\(remarks(entry, side).joined(separator: " · "))</span>\(origin)\(warning(entry))\(ArticleLinks.save(entry, in: self))\(delivery(of: entry, reports))</header>
             \(Addressees(entry).markup(t))\(body.html)\(mentions.warning(t))\(delay(of: entry))\(senders?.html(below: entry) ?? .nothing)</li>
             """
@@ -307,8 +320,8 @@ struct ConversationLog {
             return .nothing
         }
         return mail.problem.isEmpty
-            ? #"<span class="push">\#(Icon.clock.html()) \#(t("Sending"))</span>"#
-            : #"<span class="soon push">\#(Icon.clock.html()) \#(t("Delayed, still trying"))</span>"#
+            ? #"<span class="push" data-unsettled>\#(Icon.clock.html()) \#(t("Sending"))</span>"#
+            : #"<span class="soon push" data-unsettled>\#(Icon.clock.html()) \#(t("Delayed, still trying"))</span>"#
     }
 
     /// The reason why an entry's email has not left yet.

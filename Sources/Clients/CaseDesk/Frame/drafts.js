@@ -113,7 +113,7 @@ function fill(form, { values, version, seen, key }) {
   form.dispatchEvent(new Event("draft:filled", { bubbles: true }));
 }
 
-// Restores the drafts of the forms in a newly loaded page or region.
+// Restores the drafts of the forms in a newly loaded page, or those that an update has added.
 let restoring;
 export const restored = () => restoring;
 export function restore(root) {
@@ -162,22 +162,6 @@ export async function showKept() {
   place.hidden = !texts.length;
 }
 document.addEventListener("page:updated", showKept);
-
-// Copies the user's form input from the `old` part of the page into the `fresh` markup that replaces it.
-export function carry(old, fresh) {
-  const next = formsIn(fresh);
-  for (const form of formsIn(old).filter(isBegun)) {
-    const place = next.find(other => nameOf(other) === nameOf(form));
-    if (place) pass(form, place);
-  }
-  // The update may have added a form to the page. Restore any saved draft for that form.
-  const before = formsIn(old).map(nameOf);
-  if (next.some(form => !before.includes(nameOf(form)))) restore(fresh);
-}
-
-export function pass(form, next) {
-  if (isBegun(form)) fill(next, draftOf(form));
-}
 
 document.addEventListener("input", ({ target }) => {
   const { form } = target;

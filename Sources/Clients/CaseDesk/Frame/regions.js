@@ -1,38 +1,20 @@
-// Replaces regions of the page with fresh markup from the server, and preserves the user's input.
+// Fetches updates of the page, and morphs it into them.
 //
 // Other scripts take part through two events on the document: `page:received` before an update, with the fresh page as
 // its detail, and `page:updated` after it.
-import { carry, composer, isBegun, leavesOut, pass, restore } from "./drafts.js";
+import { morph, parse, resetField } from "./morph.js";
+import { composer, isBegun, leavesOut, restore } from "./drafts.js";
 import { writeTitle } from "../Navigation/alerts.js";
 import { writeTimes } from "./times.js";
 import { fetchWhole, track } from "./pending.js";
 
-const regions = [
-  "views", "moves", "title", "log", "customer", "answer", "ways", "me", "board", "readers", "suggestion", "unreached",
-  "people", "ending", "visitor", "twin",
-];
+// The parts of a page that follow the server. `list.js` has the list, whose rows must not move under the user.
+const live = ["main:has(#log, #board), #cases ~ main", "#about", "#views", "#me"];
 
-export const parse = text => new DOMParser().parseFromString(text, "text/html");
 export const pause = milliseconds => new Promise(done => setTimeout(done, milliseconds));
 export const opened = root => root.querySelector("#moves")?.dataset ?? {};
 // Returns the mark of a composer that writes into a live chat.
 export const chatOf = root => root.querySelector("#ways [data-chat]");
-
-// A page region is not replaced while it contains an element that matches these selectors, because the user is
-// interacting with it. A focused but empty textarea does not count: it has no text to lose, and its focus is restored
-// afterwards.
-const work = [
-  ".move[open]", ":active", "[data-under-way]", ":is(input, select, button, summary):focus",
-  "textarea:focus:not(:placeholder-shown)",
-].join();
-const isBusy = region => region.querySelector(work) !== null;
-// True if a region was not updated because the user was interacting with it. The region is refreshed when the focus
-// moves.
-let isBehind = false;
-document.addEventListener("focusout", () => {
-  if (isBehind) refresh("case");
-  isBehind = false;
-});
 
 // The user has seen an update only if the end of the conversation is visible and the tab was not hidden when the update
 // arrived.
@@ -43,28 +25,97 @@ function isInSight() {
   return last.getBoundingClientRect().bottom < Math.min(log.getBoundingClientRect().bottom, innerHeight) + 40;
 }
 
-// Updates the document from `page`. If `page` is the response to a form, `sent` is that form. The form's region is
-// replaced even if the user is interacting with it.
-export function show(page, sent) {
-  const before = opened(document).version, { version } = opened(page), wasInSight = isInSight();
-  // In a chat, the response to a line races with the updates that the stream asks for.
-  if (!sent && chatOf(page) && Number(version) < Number(before)) return;
-  cameUnseen = false;
-  writeTitle(page.title);
-  document.dispatchEvent(new CustomEvent("page:received", { detail: page }));
-  // This comes first, because the loop moves the composer's regions out of `page`.
-  exchangeComposer(page.querySelector("#composer"), page.querySelector("#kept"));
-  for (const id of regions) {
-    const [old, fresh] = [document.getElementById(id), page.getElementById(id)];
-    const isOwn = sent && old && (old.contains(sent) || sent.contains(old));
-    if (!old || !fresh) continue;
-    if (isOwn || !isBusy(old)) replace(old, fresh, isOwn);
-    else isBehind = true;
+// Returns the header that tells the server which parts of the open case it may leave out. See `ShownCase`.
+//
+// `need` is "case" for new entries, "seen" also for the receipts of a chat's replies, "page" for all entries on the
+// screen, or "menus" also for colleagues and saved replies.
+export function shownCase(need, id = opened(document).case) {
+  const log = document.querySelector("#log[data-first]");
+  if (!log) return {};
+  const unsettled = need === "seen" ? "[data-unseen], :has([data-unsettled], form)" : ":has([data-unsettled], form)";
+  let after = 0;
+  for (const item of need === "case" || need === "seen" ? log.children : []) {
+    if (item.matches(unsettled)) break;
+    if (item.id === `entry-${item.dataset.number}`) after = item.dataset.number;
   }
-  if (version) for (const form of document.querySelectorAll("form")) follow(form, before, version, wasInSight);
+  const values = { case: id, version: opened(document).version, first: log.dataset.first, after, menus: need === "menus" };
+  return { "Desk-Shown": String(new URLSearchParams(values)) };
+}
+
+// Updates the document from `page`. If `page` is the response to a form, `sent` is that form.
+export function show(page, sent) {
+  if (sent) finish(sent);
+  const after = page.querySelector("#log")?.dataset.after;
+  // The response to a form races with the updates that the stream brings or asks for.
+  if ((after || chatOf(page)) && Number(opened(page).version) < Number(opened(document).version)) return;
+  if (after && !document.getElementById(after)) return void refresh();
+  writeTitle(page.title);
+  const form = composer(), kinds = kindsOf(form), kind = form?.elements.kind.value, forms = new Set(document.forms);
+  protectDraft(form, page);
+  update(page, live, sent, () => {
+    // A begun note stays a note when the composer gains its reply tab.
+    if (form?.isConnected && kindsOf(form) !== kinds) {
+      if (isBegun(form)) form.elements.kind.value = kind;
+      form.dispatchEvent(new Event("draft:filled", { bubbles: true }));
+    }
+    if (kindsOf(form) > kinds || [...document.forms].some(other => !forms.has(other))) restore(document);
+  });
+}
+
+// Adds the lines that the stream has brought, if they continue the conversation's end. See `NewLines`.
+export function showLines(page) {
+  const last = document.querySelector(`#log > #${page.querySelector("#log").dataset.after}:not(:has(~ :not(.receipt)))`);
+  if (!last || opened(page).since !== opened(document).version) return false;
+  cameUnseen ||= document.hidden;
+  update(page, ["#log", "#deadline", "#sla"]);
+  return true;
+}
+
+function update(page, parts, sent, whenMorphed) {
+  const before = opened(document).version, { version } = opened(page), wasInSight = isInSight();
+  cameUnseen &&= document.hidden;
+  document.dispatchEvent(new CustomEvent("page:received", { detail: page }));
+  // The mark of the first unread message is out of date once we have written, and earlier messages are not sent again.
+  if (page.querySelector("#log[data-after] > :is(.us, .note)")) document.querySelector("#log > [data-unread]")?.removeAttribute("data-unread");
+  for (const part of parts) morph(document.querySelector(part), page.querySelector(part));
+  writeTimes(document);
+  if (version) {
+    opened(document).version = version;
+    for (const form of document.forms) follow(form, before, version, wasInSight);
+  }
+  whenMorphed?.();
   document.dispatchEvent(new Event("page:updated"));
   if (version !== before && (wasInSight || sent)) showLatest("[data-unread]");
 }
+
+// Closes the menus of a form that was accepted, and clears its choices.
+function finish(form) {
+  for (const menu of document.querySelectorAll(".move[open]")) {
+    if (!menu.contains(form) && !form.contains(menu)) continue;
+    if (menu.contains(document.activeElement)) document.activeElement.blur();
+    menu.open = false;
+  }
+  if (!isBegun(form)) form.querySelectorAll("select, [type=checkbox][name]").forEach(resetField);
+}
+
+const kindsOf = form => form?.querySelectorAll("[name=kind]").length ?? 0;
+function protectDraft(form, page) {
+  if (!form || !isBegun(form) && !("underWay" in form.dataset)) return;
+  const fresh = page.querySelector("#composer");
+  for (const box of fresh?.querySelectorAll("[type=checkbox][name]") ?? []) box.checked ||= leavesOut(box);
+  if (kindsOf(fresh) >= kindsOf(form)) return;
+  // A begun reply keeps its Send button when a colleague takes or closes the case. Sending then says what has happened.
+  const placeholder = parse(`<form id="composer" data-keep></form>`).forms[0];
+  fresh?.remove();
+  page.querySelector("#kept")?.remove();
+  page.querySelector("main").append(placeholder);
+}
+
+// Updates hold no colleagues and no saved replies, so these are fetched when the user turns to them.
+document.addEventListener("toggle", ({ target }) => target.open && target.querySelector(":scope > form [data-menu]") && refresh("menus"), true);
+document.addEventListener("focusin", ({ target }) => {
+  if (target.closest("#composer, dialog") && document.querySelector("#composer [data-keep]")) refresh("menus");
+});
 
 // Scrolls to the top of the message that the address names, or else of the first unread one, or else of the last.
 export function showLatest(wanted = `[id="${CSS.escape(location.hash.slice(1))}"]`) {
@@ -81,42 +132,6 @@ document.addEventListener("load", ({ target }) => {
   if (log && log.dataset.placed == log.scrollTop) showLatest(log.dataset.wanted);
 }, true);
 
-function replace(old, fresh, isOwn) {
-  writeTimes(fresh);
-  carry(old, fresh);
-  // A field's error stays until its form is sent again, so that an update does not wipe it before it is read.
-  for (const form of isOwn ? [] : old.querySelectorAll("form:has([aria-invalid])")) {
-    const next = fresh.querySelector(`form[action="${CSS.escape(form.getAttribute("action"))}"]`);
-    if (next) markErrors(next, form);
-  }
-  if (old.outerHTML === fresh.outerHTML) return;
-  // Preserve the checkboxes, so that deselected recipients stay deselected when new recipients appear.
-  const isWriting = Boolean(composer()) && isBegun(composer());
-  for (const box of isOwn ? [] : fresh.querySelectorAll("[type=checkbox][name]")) {
-    const known = old.querySelector(`[type=checkbox][name="${CSS.escape(box.name)}"]`);
-    box.checked = known?.checked ?? (box.checked || isWriting && leavesOut(box));
-  }
-  // Preserve the choices in "Send later", whose form is outside the region.
-  for (const field of isOwn ? [] : fresh.querySelectorAll(".later .field [name]")) {
-    field.value = old.querySelector(`.later [name="${field.name}"]`)?.value ?? field.value;
-  }
-  const place = old.scrollTop;
-  const focused = old.contains(document.activeElement) && document.activeElement;
-  for (const { id } of old.querySelectorAll("details[open][id]")) fresh.querySelector(`#${id}`)?.setAttribute("open", "");
-  if (old.ariaLive) return patch(old, fresh);
-  old.replaceWith(fresh);
-  // Keep the pictures that have loaded, so that an update does not fetch them again, and the sounds, so that they play on.
-  for (const media of fresh.querySelectorAll("img[src], audio")) {
-    const known = old.querySelector(`${media.localName}[src="${CSS.escape(media.getAttribute("src"))}"]`);
-    if (known) media.replaceWith(known);
-  }
-  fresh.scrollTop = place;
-  for (const name of ["href", "name"]) {
-    const value = focused && focused.getAttribute(name);
-    if (value) fresh.querySelector(`[${name}="${CSS.escape(value)}"]`)?.focus();
-  }
-}
-
 // Copies the errors of `fresh`, another version of a form, to the fields of `form`. Without `fresh`, removes them.
 // Returns the first field with an error.
 export function markErrors(form, fresh) {
@@ -132,18 +147,6 @@ export function markErrors(form, fresh) {
   return form.querySelector("[aria-invalid]");
 }
 
-// Updates a list item by item. Unchanged items stay, so a selection survives, and a screen reader reads only the new ones.
-function patch(old, fresh) {
-  const known = new Map([...old.children].map(item => [item.outerHTML, item]));
-  const items = [...fresh.children].map(item => {
-    const same = known.get(item.outerHTML);
-    known.delete(item.outerHTML);
-    return same ?? item;
-  });
-  for (const item of [...old.children]) if (!items.includes(item)) item.remove();
-  for (const [index, item] of items.entries()) if (old.children[index] !== item) old.insertBefore(item, old.children[index] ?? null);
-}
-
 // Updates a form after the case's version changed from `before` to `now`. An untouched form gets the new version. If
 // the user has started typing, the form keeps its version, and `seen` records the latest one that they have seen.
 function follow(form, before, now, isSeen) {
@@ -151,25 +154,6 @@ function follow(form, before, now, isSeen) {
   if (!field) return;
   if (!isBegun(form)) field.value = now;
   else if (isSeen && form.dataset.seen === before) form.dataset.seen = now;
-}
-
-// Replaces the composer if the available kinds of message (reply, note) have changed. A composer with text is replaced
-// only by one that offers more, which takes over the text.
-function exchangeComposer(next, kept) {
-  const form = composer(), kinds = root => root?.querySelectorAll("[name=kind]").length ?? 0;
-  const gained = kinds(next) - kinds(form);
-  // A begun reply also keeps its Send button when a colleague takes the case. Sending then says what has happened.
-  if (gained < 0 && isBegun(form)) return next?.remove();
-  if (!gained || form && "underWay" in form.dataset) return;
-  const isFocused = form?.contains(document.activeElement);
-  // The place for a draft that can't be sent comes and goes with the reply tab.
-  document.querySelector("#kept")?.remove();
-  if (kept) form?.before(kept);
-  if (!next) return form.remove();
-  if (form) pass(form, next);
-  form ? form.replaceWith(next) : document.querySelector("main").append(next);
-  restore(next.parentElement);
-  if (isFocused) next.elements.text.focus();
 }
 
 // Shows a notice beside the composer, or at the top of a page without one. A call without arguments hides the notice.
@@ -189,7 +173,7 @@ export function say(...words) {
   notice.hidden = words.length === 0;
 }
 
-// Fetches the current URL again: either the whole page or only the regions of the open case.
+// Fetches the current URL again: the whole page, or only the open case. See `shownCase` for the values of `part`.
 const wanted = new Set();
 // The running refresh, until the next one may begin.
 let turn = null;
@@ -201,15 +185,19 @@ export async function refresh(part = "page") {
   turn = Promise.withResolvers();
   const address = new URL(location);
   if (!wanted.has("page")) address.searchParams.set("only", "case");
+  const need = ["menus", "page", "seen", "case"].find(need => wanted.has(need));
+  const headers = shownCase(need, address.pathname.split("/")[3]), { version } = opened(document);
   wanted.clear();
   // A chat asks again, because its stream may be on a healthy node and would not tell of this line twice.
-  const failed = () => chatOf(document) && pause(300).then(() => refresh("case"));
+  const failed = () => chatOf(document) && pause(300).then(() => refresh(need));
   await whileUnderWay(async () => {
     try {
-      const answer = await fetchWhole(address), page = parse(answer.text);
+      const answer = await fetchWhole(address, { headers }), page = parse(answer.text);
       // The user may have opened another case or list in the meantime.
       if (address.pathname !== location.pathname) return;
       if (answer.ok && !answer.redirected && opened(page).case === opened(document).case) show(page);
+      // A line that has overtaken the response makes it useless, but holds no menus or receipts.
+      if (need !== "case" && opened(document).version !== version && Number(opened(page).version) < Number(opened(document).version)) wanted.add(need);
       // A 404 means that the user can no longer see the case. Show a notice instead of replacing the page, so that
       // their typed text stays on screen.
       if (answer.status === 404) say(page.querySelector("h1").textContent);

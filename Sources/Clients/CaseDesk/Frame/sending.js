@@ -4,7 +4,8 @@ import { takeStrip } from "../Components/strip.js";
 import { nextCase } from "../Inbox/list.js";
 import { drop, filesOf } from "./files.js";
 import { composer, keep, received, renewKey, textOf } from "./drafts.js";
-import { markErrors, parse, pause, say, show, whileUnderWay } from "./regions.js";
+import { parse } from "./morph.js";
+import { markErrors, pause, refresh, say, show, shownCase, whileUnderWay } from "./regions.js";
 import { arrive, visit } from "./visits.js";
 import { fetchWhole } from "./pending.js";
 
@@ -82,9 +83,12 @@ export const isAccepted = ({ answer }) => answer.ok && !new URL(answer.url, loca
 
 async function deliver(sent, buttons) {
   const { form, target, body } = sent, fields = sent.texts.map(([field]) => field);
+  // A message changes nothing but the end of its conversation. Another step may change any part of the page.
+  const isMessage = form === composer(), headers = shownCase(isMessage ? "case" : "page");
+  if (isMessage) body.set("only", "case");
   const mayGo = (await Promise.all(gates.map(gate => gate(target)))).every(Boolean);
   const result = mayGo && await untilAnswered(
-    async () => await upload(sent) ?? fetchWhole(target, { method: "POST", body }),
+    async () => await upload(sent) ?? fetchWhole(target, { method: "POST", body, headers }),
     () => { for (const field of fields) field.readOnly = true; });
   for (const field of fields) field.readOnly = false;
   for (const button of buttons) button.disabled = false;
@@ -115,7 +119,7 @@ function accepted({ form, body, text, texts, chosen, files, opensNext }, { answe
   }
   received(form, text);
   keep(form);
-  // A live update may have replaced a form without text before its response came.
+  // A live update may have removed a form without text before its response came.
   const movesOn = opensNext && (form.isConnected || isHere(page)), strip = form.closest(".strip");
   if (!form.isConnected && !isHere(page) && !strip) return takeStrip(page);
   strip?.remove();
@@ -153,7 +157,8 @@ export function refused(form, { answer, page }) {
   const told = [...page.querySelectorAll("h1, h1 + p")].map(part => part.textContent).join(" ");
   const words = notice ? [...notice.childNodes] : wrong ? [] : [told || answer.status];
   const isShown = isHere(page);
-  if (isShown) show(page);
+  // The response shows the form as it was sent, and the user may have typed on since.
+  if (isShown) refresh("case");
   // Sending failed after the user had opened another case. Add a link to the original case to the error message.
   if (!form.isConnected && !isShown) words.unshift(link(form, page));
   // The error message lists the changes that the user had missed. Update the form's case version, so that a second

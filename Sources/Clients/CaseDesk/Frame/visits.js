@@ -6,7 +6,8 @@ import { showFiles } from "./files.js";
 import { writeTitle } from "../Navigation/alerts.js";
 import { takeStrip } from "../Components/strip.js";
 import { restore, showKept } from "./drafts.js";
-import { opened, parse, showLatest, whileUnderWay } from "./regions.js";
+import { morph, parse } from "./morph.js";
+import { opened, showLatest, whileUnderWay } from "./regions.js";
 import { writeTimes } from "./times.js";
 import { fetchWhole } from "./pending.js";
 
@@ -71,9 +72,8 @@ function markRow(id) {
 async function put(page, address) {
   const main = page.querySelector("main"), { title } = page;
   if (!hasList(address)) {
-    const { scrollTop } = document.querySelector("#views");
-    for (const part of ["#cases", "#views", ".bar", ".find"]) document.querySelector(part).replaceWith(page.querySelector(part));
-    document.querySelector("#views").scrollTop = scrollTop;
+    for (const part of ["#cases", ".bar", ".find"]) document.querySelector(part).replaceWith(page.querySelector(part));
+    morph(document.querySelector("#views"), page.querySelector("#views"));
     listed = address;
     document.dispatchEvent(new Event("list:shown"));
   } else if (page.querySelector("#cases")) {
@@ -102,7 +102,7 @@ document.addEventListener("page:updated", () => {
   if (document.activeElement === document.body && document.querySelector("#cases ~ main #moves")) focusPane();
 });
 
-// Formats times and restores drafts in a newly loaded page or region.
+// Formats times and restores drafts in a newly loaded page or pane.
 export function arrive(root) {
   writeTimes(document);
   showLatest();

@@ -16,6 +16,10 @@ struct Desk: Sendable {
     /// The number of the customer's other cases shown beside an open case.
     static let othersShown: UInt32 = 6
 
+    /// The most bytes of saved replies that a page holds. More are fetched when the user begins to
+    /// write.
+    static let replyBytesMax = 8_000
+
     /// A case that is open on the desk.
     struct Opened: Sendable {
         var record: Case
@@ -35,6 +39,10 @@ struct Desk: Sendable {
         var fields: [CustomField]
         var aids: WritingAids
         var merged = MergedCases()
+        /// True if the browser has the conversation up to the first of `entries`.
+        var isContinuation = false
+        /// True if `replies` is empty because they are left out.
+        var omitsReplies = false
     }
 
     struct Content: Sendable {
@@ -55,6 +63,9 @@ struct Desk: Sendable {
         /// True if the search index may lack some of the list's cases.
         var isIncomplete = false
         var opened: Opened?
+        /// True if the browser has the menus. `colleagues` then holds only a few: see
+        /// `DeskRequest.isUpdate`.
+        var isUpdate = false
 
         /// The colleagues who can own cases.
         var assignees: [Principal] {
@@ -86,20 +97,21 @@ struct Desk: Sendable {
     }
 
     /// Loads the data for a web page with one query. `cursor` is the page token of the case list.
-    /// `onlyCase` omits the list and the counts.
+    /// `onlyCase` omits the list and the counts, and `shown` the parts of the case that the browser has.
     func load(
         _ view: DeskView,
         _ caseID: String?,
         from cursor: String = "",
         whole: Bool = false,
-        onlyCase: Bool = false
+        onlyCase: Bool = false,
+        shown: ShownCase? = nil
     ) async throws -> Content {
         var view = view
         if view.savedName != nil, !onlyCase {
             // A view may be deleted while somebody works in it. Their case must stay open.
             view = view.resolved(among: try await client.directory.views(options: options)) ?? .mine
         }
-        let query = DeskRequest.with {
+        var query = DeskRequest.with {
             if !onlyCase {
                 $0.lists = lists(of: view, from: cursor)
                 Sidebar.ask(in: &$0, for: session.me)
@@ -110,12 +122,37 @@ struct Desk: Sendable {
             $0.caseIDText = caseID ?? ""
             $0.entries = whole ? Self.entriesMax : Self.entriesShown
             $0.customersCases = Self.othersShown + 1
+            $0.isUpdate = shown?.wantsMenus == false
         }
-        let page = try await read(query, of: view)
+        var (page, isContinuation) = (DeskResponse(), false)
+        if let shown, shown.after > 0 {
+            var rest = query
+            ShownCase.ask(from: shown.after, in: &rest)
+            page = try await read(rest, of: view)
+            if let record = page.opened {
+                isContinuation = shown.isContinued(by: page.history.entries, of: record)
+            }
+        }
+        if !isContinuation {
+            ShownCase.ask(from: shown?.first ?? 0, in: &query)
+            page = try await read(query, of: view)
+        }
         let list = page.lists.first ?? ListResponse()
         var opened = page.opened.map { self.opened($0, in: page) }
         if let record = page.opened {
             opened?.merged = try await merged(into: record, whole: whole)
+            // The entries of merged cases name further colleagues.
+            if query.isUpdate, !record.sourceLinks.isEmpty {
+                page.principals.principals = try await client.directory.principals(options: options)
+            }
+        }
+        opened?.isContinuation = isContinuation
+        let replyBytes = page.replies.replies.reduce(0) {
+            $0 + $1.name.utf8.count + $1.text.utf8.count
+        }
+        if query.isUpdate || shown == nil && replyBytes > Self.replyBytesMax {
+            opened?.replies = []
+            opened?.omitsReplies = true
         }
         return Content(
             view: view,
@@ -128,7 +165,8 @@ struct Desk: Sendable {
             nextPage: list.nextPageToken,
             reach: list.reach,
             isIncomplete: list.incomplete,
-            opened: opened
+            opened: opened,
+            isUpdate: query.isUpdate
         )
     }
 

@@ -3,8 +3,7 @@ import Foundation
 import Translations
 import WebPages
 
-/// The agent's screen. Its regions have IDs, so the script can fetch the same URL again and replace
-/// them.
+/// The agent's screen. The script fetches the same URL again, and morphs the page into the result.
 struct DeskPage {
     /// A rejected form submission: the error and the values that the user typed.
     struct RejectedForm {

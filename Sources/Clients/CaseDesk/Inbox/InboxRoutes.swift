@@ -52,7 +52,8 @@ extension DeskRoutes {
             caseID,
             from: query["from"],
             whole: request.uri.queryParameters["all"] != nil,
-            onlyCase: caseID != nil && query["only"] == "case"
+            onlyCase: caseID != nil && query["only"] == "case",
+            shown: try ShownCase(request, caseID: caseID)
         )
         guard content.view.kind == view.kind else {
             return .redirect(

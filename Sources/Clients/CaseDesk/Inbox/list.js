@@ -1,6 +1,7 @@
 // Updates the case list without disturbing the user. No row moves while the user is in the list, and new cases of others
 // wait behind a button.
-import { opened, parse, refresh } from "../Frame/regions.js";
+import { morph, parse } from "../Frame/morph.js";
+import { opened, refresh } from "../Frame/regions.js";
 import { writeTimes } from "../Frame/times.js";
 import { fetchWhole } from "../Frame/pending.js";
 
@@ -52,7 +53,6 @@ function leave(old, section) {
 }
 
 function dress(row, section) {
-  row.remove();
   const link = row.querySelector("a");
   link.setAttribute("href", `/desk/${section.dataset.view}/${row.id.slice(5)}`);
   // The address names a case from the moment that it begins to load.
@@ -63,18 +63,15 @@ function dress(row, section) {
 }
 
 function put(row, old, section) {
-  const focused = old.contains(document.activeElement) && document.activeElement.localName;
-  for (const box of row.querySelectorAll("input")) box.checked = old.querySelector("input:checked") !== null;
-  row.toggleAttribute("data-sending", "sending" in old.dataset);
-  if (dress(row, section).outerHTML !== old.outerHTML) old.replaceWith(row);
-  else row = old;
-  if (focused) row.querySelector(focused)?.focus();
-  if (!isHeld(section)) place(row, section);
+  morph(old, row);
+  old.classList.remove("gone");
+  dress(old, section);
+  if (!isHeld(section)) place(old, section);
 }
 
 function place(row, section) {
   const next = [...rowsOf(section).children].find(other => row.dataset.rank < other.dataset.rank) ?? null;
-  if (row.nextElementSibling !== next || !row.isConnected) rowsOf(section).insertBefore(row, next);
+  if (row.nextElementSibling !== next || row.parentElement !== rowsOf(section)) rowsOf(section).insertBefore(row, next);
 }
 
 // Shows the waiting rows that need no button, and counts the others. The user's own cases appear as soon as the user is

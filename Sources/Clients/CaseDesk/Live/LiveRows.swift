@@ -24,21 +24,56 @@ final class LiveRows: Sendable {
         /// The case, or nil if the user could no longer read it. In that event, a change after
         /// `version` must have removed their access.
         let record: Case?
+        /// The lines that led to this version, if it is a live chat's.
+        let lines: NewLines?
+        /// The events of `lines`, by language.
+        var lineEvents: [String: ByteBuffer] = [:]
         var rows: [Readers: ByteBuffer] = [:]
         var ranks: [ListOrder: String] = [:]
     }
 
     private let client: CaseClient
     private let cases = Mutex<[String: Known]>([:])
-    private let reads = SharedReads<String, Case?>(pause: .milliseconds(10))
+    /// The running reads, each with the version that was reported before it began.
+    private let reads = Mutex<[String: (version: UInt64, task: Task<Void, any Error>)]>([:])
+    private let receipts = SharedReads<String, NewLines?>(pause: .milliseconds(10))
 
     init(_ client: CaseClient) { self.client = client }
 
-    /// Starts reading a case, unless the event's version or a newer one is cached.
-    func read(_ event: WatchEvent, _ session: Session) -> Task<Case?, any Error>? {
-        let isKnown = cases.withLock { ($0[event.caseIDText]?.version ?? 0) >= event.version }
-        guard !isKnown else { return nil }
-        return reads.begin(event.caseIDText) { [self] in try await get(event.caseIDText, session) }
+    /// Starts reading a case, unless the event's version or a newer one is cached or being read.
+    func read(_ event: WatchEvent, _ session: Session) -> Task<Void, any Error>? {
+        let (caseID, version) = (event.caseIDText, event.version)
+        guard cases.withLock({ $0[caseID]?.version ?? 0 }) < version else { return nil }
+        return reads.withLock { reads in
+            if let running = reads[caseID], running.version >= version { return running.task }
+            let task = Task { [self] in
+                defer { endRead(of: caseID, version) }
+                try await load(event, session)
+            }
+            reads[caseID] = (version, task)
+            return task
+        }
+    }
+
+    private func endRead(of caseID: String, _ version: UInt64) {
+        reads.withLock { reads in
+            if reads[caseID]?.version == version { reads[caseID] = nil }
+        }
+    }
+
+    private func load(_ event: WatchEvent, _ session: Session) async throws {
+        let found = try await get(event.caseIDText, session)
+        var lines: NewLines?
+        if let found, let old = record(event.caseIDText), old.version < found.version {
+            lines = try await NewLines.read(from: old, to: found, client, session)
+        }
+        let version = found?.version ?? event.version
+        let known = Known(version: version, record: found, lines: lines)
+        cases.withLock { cases in
+            guard version > cases[event.caseIDText]?.version ?? 0 else { return }
+            if cases.count >= Self.casesMax { cases.removeAll(keepingCapacity: true) }
+            cases[event.caseIDText] = known
+        }
     }
 
     private func get(_ caseID: String, _ session: Session) async throws -> Case? {
@@ -57,20 +92,16 @@ final class LiveRows: Sendable {
     /// nil if the case has changed again since, because a later event will update the row.
     func row(
         of event: WatchEvent,
-        _ reading: Task<Case?, any Error>?,
+        _ reading: Task<Void, any Error>?,
         in views: [LiveView],
         _ session: Session
     ) async throws -> ServerEvent? {
-        if let reading {
-            let record: Case?
-            do {
-                record = try await reading.value
-            } catch {
-                // `reading` is shared between users and may have failed because another user's
-                // token expired. Retry with this user's token.
-                record = try await get(event.caseIDText, session)
-            }
-            remember(record, event)
+        do {
+            try await reading?.value
+        } catch {
+            // `reading` is shared between users and may have failed because another user's token
+            // expired. Retry with this user's token.
+            try await load(event, session)
         }
         let readers = Readers(language: session.t.code, isOwner: event.owner == session.me.name)
         return cases.withLock { cases in
@@ -102,17 +133,33 @@ final class LiveRows: Sendable {
         }
     }
 
-    /// Returns the cached case, if any.
-    func record(_ caseID: String) -> Case? { cases.withLock { $0[caseID]?.record } }
-
-    private func remember(_ record: Case?, _ event: WatchEvent) {
-        let version = record?.version ?? event.version
+    /// Returns the event of the lines that `event` has added to a live chat. It follows the rule for
+    /// rows, so call `row` first.
+    func lines(of event: WatchEvent, _ session: Session) -> ByteBuffer? {
         cases.withLock { cases in
-            guard version > cases[event.caseIDText]?.version ?? 0 else { return }
-            if cases.count >= Self.casesMax { cases.removeAll(keepingCapacity: true) }
-            cases[event.caseIDText] = Known(version: version, record: record)
+            guard let index = cases.index(forKey: event.caseIDText),
+                cases.values[index].version == event.version, let lines = cases.values[index].lines
+            else { return nil }
+            let language = session.t.code
+            let bytes = cases.values[index].lineEvents[language] ?? lines.event(session).bytes
+            cases.values[index].lineEvents[language] = bytes
+            return bytes
         }
     }
+
+    /// Returns the event with the state of a chat's last reply, after the hint that its visitor has
+    /// seen one. The hint proves that the user may see the case. Nil makes the page fetch an update.
+    func receipt(after hint: WatchEvent, _ session: Session) async -> ServerEvent? {
+        guard let record = record(hint.caseIDText) else { return nil }
+        let reading = receipts.begin(hint.caseIDText) { [client] in
+            try await NewLines.read(from: record, to: record, client, session)
+        }
+        guard case .success(let lines?) = await reading.result else { return nil }
+        return lines.event(session)
+    }
+
+    /// Returns the cached case, if any.
+    func record(_ caseID: String) -> Case? { cases.withLock { $0[caseID]?.record } }
 }
 
 /// A list that one of a browser's tabs shows.

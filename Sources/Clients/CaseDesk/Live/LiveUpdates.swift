@@ -78,13 +78,16 @@ struct LiveUpdates: Sendable {
         var hasMissed = cursor.isEmpty
         var events: [WatchEvent] = []
         var problems: [Problem]?
+        var presence: Presence?
         var saved = LiveSavedViews(client, session)
         do {
             while let event = try await changes.next() {
                 if let hint = event.hint {
-                    try await writer.write(
-                        ServerEvent("hint", "\(hint.label) \(event.caseIDText)").bytes
-                    )
+                    var news = ServerEvent("hint", "\(hint.label) \(event.caseIDText)")
+                    if hint == .seen, let receipt = await rows.receipt(after: event, session) {
+                        news = receipt
+                    }
+                    try await writer.write(news.bytes)
                     continue
                 }
                 guard event.heartbeat else {
@@ -102,6 +105,10 @@ struct LiveUpdates: Sendable {
                     problems = event.problems
                     let banner = ProblemBanner.html(event.problems, session)
                     text.writeImmutableBuffer(ServerEvent("problems", banner).bytes)
+                }
+                if let now = event.presence, now != presence {
+                    presence = now
+                    text.writeImmutableBuffer(ServerEvent("presence", "\(now.label)").bytes)
                 }
                 if hasMissed { text.writeImmutableBuffer(ServerEvent("page").bytes) }
                 text.writeImmutableBuffer(ServerEvent(cursor: event.resumeToken).bytes)
@@ -142,6 +149,9 @@ struct LiveUpdates: Sendable {
                 ? ServerEvent(ranks: [], row: ServerEvent.fields(CaseRow.gone(event.caseIDText)))
                 : try await rows.row(of: event, reading, in: views, session)
             guard let row else { continue }
+            if !event.gone, let lines = rows.lines(of: event, session) {
+                text.writeImmutableBuffer(lines)
+            }
             text.writeImmutableBuffer(row.bytes)
             if event.gone {
                 rings.forget(try CaseID(checking: event.caseIDText))

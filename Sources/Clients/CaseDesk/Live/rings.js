@@ -2,7 +2,8 @@
 //
 // The event `ring:came` bubbles from a strip that is new or has new words.
 import { make, showStrip } from "../Components/strip.js";
-import { opened, parse } from "../Frame/regions.js";
+import { parse } from "../Frame/morph.js";
+import { opened } from "../Frame/regions.js";
 import { ring } from "../Navigation/alerts.js";
 
 // `text` holds all rings. One that is unchanged stays, because the user may be pressing it.

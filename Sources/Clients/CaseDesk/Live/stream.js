@@ -5,7 +5,9 @@
 // can ask the server to follow the lists of all tabs.
 import { tell as alertOf, writeTitle } from "../Navigation/alerts.js";
 import { take as takeRow } from "../Inbox/list.js";
-import { chatOf, isUnderWay, opened, parse, refresh, whenOver } from "../Frame/regions.js";
+import { morph, parse } from "../Frame/morph.js";
+import { showPresence } from "../Navigation/presence.js";
+import { chatOf, isUnderWay, opened, refresh, showLines, whenOver } from "../Frame/regions.js";
 import { showRings } from "./rings.js";
 import { fetchWhole, track } from "../Frame/pending.js";
 
@@ -27,7 +29,9 @@ const refreshIfLive = () => document.querySelector("#cases, #log, #board") && re
 
 function take(kind, data) {
   if (kind === "page") return refreshIfLive();
-  if (kind === "back") return chatOf(document) && refresh("case");
+  if (kind === "back") return chatOf(document) && refresh("seen");
+  if (kind === "lines") return takeLines(data);
+  if (kind === "presence") return showPresence(data);
   if (kind === "problems") return showProblems(data);
   if (kind === "hint") return takeHint(...data.split(" "));
   if (kind === "rings") return showRings(data);
@@ -42,7 +46,17 @@ function take(kind, data) {
 function takeHint(hint, id) {
   if (opened(document).case !== id) return;
   if (hint === "typing") document.dispatchEvent(new Event("chat:typing"));
-  else refresh("case");
+  else refresh(hint === "seen" ? "seen" : "case");
+}
+
+// The row that follows new lines makes a page fetch those that it could not show. Lines without a new version stand for
+// the hint that replies were seen, and tell only of the last one.
+function takeLines(data) {
+  if (!document.querySelector("#visitor:not([hidden])")) return;
+  const page = parse(data), { case: id, since, version } = opened(page);
+  if (id !== opened(document).case) return;
+  const isShown = showLines(page);
+  if (since === version && (!isShown || document.querySelector("#log > [data-unseen]"))) refresh("seen");
 }
 
 function showNews() {
@@ -55,7 +69,7 @@ function showNews() {
   writeTitle();
 }
 
-const showCount = count => document.getElementById(count.id)?.replaceWith(count);
+const showCount = count => morph(document.getElementById(count.id), count);
 
 // The first line of `data` has the case's rank in each list, and the rest is its row.
 function showCase(data) {
@@ -104,7 +118,7 @@ function listen(steal) {
     const views = await viewsOfTabs();
     if (isOver) return;
     source = new EventSource(`/events?views=${encodeURIComponent(views.join(" "))}`);
-    for (const kind of ["case", "count", "page", "problems", "rings", "hint"]) source.addEventListener(kind, event => tell(kind, event.data));
+    for (const kind of ["case", "lines", "count", "page", "presence", "problems", "rings", "hint"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
     // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers. A chat can't wait.
     source.onopen = () => {
@@ -156,8 +170,7 @@ export function follow() {
 }
 
 function showProblems(text) {
-  const [old, fresh] = [document, parse(text)].map(page => page.querySelector("#problems"));
-  if (fresh && old?.outerHTML !== fresh.outerHTML) old?.replaceWith(fresh);
+  morph(document.querySelector("#problems"), parse(text).querySelector("#problems"));
 }
 
 // Keeps the banner of problems current on a page whose event stream does not.

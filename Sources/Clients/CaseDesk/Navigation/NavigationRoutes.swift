@@ -24,6 +24,7 @@ extension DeskRoutes {
             try await client.directory.stay(typingOn: CaseID(form["case"]), options: options)
             return Response(status: .noContent)
         }
+        page(router, "me") { session, _, _ in html(Account(session: session, view: .mine).html) }
         page(router, "problems") { session, _, _ in
             html(ProblemBanner.html(session.me.problems, session))
         }

@@ -1,5 +1,6 @@
 // Reports user activity: immediately on a key press or click, then every 30 seconds while the activity continues.
-import { parse, refresh } from "../Frame/regions.js";
+import { morph, parse } from "../Frame/morph.js";
+import { refresh } from "../Frame/regions.js";
 import { fetchWhole } from "../Frame/pending.js";
 
 const restTime = 30000;
@@ -36,9 +37,26 @@ async function choose(event) {
     form.append(Object.assign(document.createElement("input"), { type: "hidden", name: "presence", value: submitter.value }));
     return form.submit();
   }
-  const hadFocus = document.activeElement.closest("#me");
-  document.querySelector("#me").replaceWith(fresh);
-  if (hadFocus) fresh.querySelector("summary").focus();
+  const menu = document.querySelector("#availability"), hadFocus = document.activeElement.closest("#me");
+  showAccount(fresh);
+  menu.open = false;
+  if (hadFocus) menu.querySelector("summary").focus();
+}
+
+const isShown = presence => document.querySelector(`#availability summary .light.${presence}`) !== null;
+function showAccount(fresh) {
+  const wasAvailable = isShown("available");
+  morph(document.querySelector("#me"), fresh);
+  // The pane beside a list tells an agent who is away of the waiting cases.
+  if (isShown("available") !== wasAvailable && document.querySelector("#cases ~ main:not(:has(#log))")) refresh();
+}
+
+// The stream tells of a change in another tab, by a supervisor, or by the cluster.
+export async function showPresence(presence) {
+  if (isShown(presence) || !document.querySelector("#availability")) return;
+  // After a failure, the stream reconnects and tells again.
+  const answer = await fetchWhole("/me").catch(() => null);
+  if (answer?.ok) showAccount(parse(answer.text).querySelector("#me"));
 }
 
 export function begin() {

@@ -22,7 +22,7 @@ struct SuggestionBar: Component {
         let tasks = aids.hasLanguageModel ? ModelTask.allCases : []
         return """
             <section id="aids" aria-label="\(t("Suggested articles"))" data-path="/suggestions/\(opened.record.id)" \
-            data-question="\(question)" data-style="\(assets.style)" data-script="\(assets.script)" hidden>\
+            data-question="\(question)" data-style="\(assets.style)" data-script="\(assets.script)" hidden\(Frame.keep(if: opened.isContinuation))>\
             <div class="panel" aria-live="polite"></div>\(list)<footer>\(aids.hasArticles ? search : nil)\(tasks.map(button))</footer>\
             <template data-name="failed">\(AidPanel(t: t).error(t("No answer came. Please try again.")))</template></section>
             """

@@ -198,6 +198,8 @@ arrive();
 document.addEventListener("page:received", ({ detail: page }) => {
   const fresh = page.querySelector("#aids")?.dataset, shown = bar()?.dataset;
   if (!fresh || fresh.path !== shown?.path || fresh.question === shown.question) return;
+  // An update with only the newest entries names no question unless one is among them.
+  if ("keep" in fresh && !fresh.question) return;
   shown.question = fresh.question;
   suggest();
 });

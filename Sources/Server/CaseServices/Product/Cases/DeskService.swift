@@ -72,11 +72,16 @@ struct DeskService: Sendable {
         let all = try DirectoryService.Page(after: "", size: UInt32(DirectoryService.pageSizeMax))
         page.queues = all.items(WorkQueue.self, of: state, into: \.queues)
         page.hasTargets = state.queues.contains { !state.rules(of: $0).service.levels.isEmpty }
-        if request.principals {
+        if request.principals, request.isUpdate {
+            let names = page.names.union(request.lists.map(\.owner))
+            page.principals.principals = directory.principals(state, named: names)
+        } else if request.principals {
             page.principals = directory.principals(state, all, isManager: isSupervisor)
         }
         if page.opened != nil {
-            page.replies = all.items(CannedReply.self, of: state, into: \.replies)
+            if !request.isUpdate {
+                page.replies = all.items(CannedReply.self, of: state, into: \.replies)
+            }
             page.fields = state.all(CustomFieldRecord.self).map(\.definition)
             page.aids = .with {
                 $0.hasArticles = state.articleCount > 0
@@ -141,7 +146,8 @@ struct DeskService: Sendable {
         )
         let entries = HistoryRequest.with {
             $0.caseIDText = record.idText
-            $0.afterNumber = record.entryCount - min(record.entryCount, request.entries)
+            let older = record.entryCount - min(record.entryCount, request.entries)
+            $0.afterNumber = max(older, min(request.afterNumber, record.entryCount))
             $0.pageSize = UInt32(CasesService.pageMax)
         }
         async let history = reply.part(cases.handler(GetHistory.self), entries)
@@ -182,5 +188,19 @@ struct DeskService: Sendable {
                 waiter.resume(returning: others.names.map(\.rawValue))
             }
         }
+    }
+}
+
+extension DeskResponse {
+    /// Every text of the opened case that may be a colleague's name.
+    fileprivate var names: Set<String> {
+        guard let record = opened else { return [] }
+        var names = Set(viewers)
+        names.formUnion([record.owner, record.draft?.by ?? "", record.scheduledReply?.author ?? ""])
+        for entry in history.entries {
+            names.formUnion([entry.actor, entry.from, entry.to, entry.call?.agent ?? ""])
+            names.formUnion(entry.interaction.map(\.value))
+        }
+        return names
     }
 }

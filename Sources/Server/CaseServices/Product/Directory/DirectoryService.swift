@@ -152,6 +152,23 @@ struct DirectoryService: Sendable {
         }
     }
 
+    /// Returns the staff with one of `names`, and just enough others to show which teams have further
+    /// members, and which have somebody who can own a case.
+    func principals(_ state: SystemState, named names: Set<String>) -> [Principal] {
+        var teamsByOwning: [Bool: Set<TeamID>] = [:]
+        var found: [Principal] = []
+        for entry in state.principals where entry.role.isStaff {
+            if !names.contains(entry.id.rawValue) {
+                let owns = entry.role.isPerson
+                guard teamsByOwning[owns]?.isSuperset(of: entry.teams) != true
+                else { continue }
+                teamsByOwning[owns, default: []].formUnion(entry.teams)
+            }
+            found.append(Principal(entry.asColleague, state, context.presence))
+        }
+        return found
+    }
+
     @Sendable
     private func putPrincipal(_ found: Principal) throws(WireError) -> SystemCommand {
         guard let role = found.role else { throw .invalid("principal.role", "is required") }

@@ -52,6 +52,8 @@ final class WatchStream: Sendable {
         /// True if events were sent without a resume token, so a token must follow.
         var owesToken = false
         var isOver = false
+        /// The caller's availability at the last check of a desk's watch.
+        var presence: Presence?
         var onEnd: (@Sendable () -> Void)?
 
         /// The position in a shard's feed, if the send loop has nothing to do.
@@ -124,10 +126,18 @@ final class WatchStream: Sendable {
         }
     }
 
-    /// Ends the stream if this node can no longer authenticate the caller.
+    /// Ends the stream if this node can no longer authenticate the caller. Tells a desk if its user's
+    /// availability has changed.
     func requireRights() {
         do throws(WireError) {
-            _ = try context.authenticate(call.context)
+            let actor = try context.authenticate(call.context)
+            guard filter.isDesk else { return }
+            let presence = context.presence.presence(of: actor.id, context.system.machine.state)
+            let isNews = state.withLock { state in
+                defer { state.presence = presence }
+                return state.presence != presence && !state.isOver
+            }
+            if isNews { heartbeat() }
         } catch {
             finish(RPCStatus(error))
         }
@@ -218,11 +228,13 @@ final class WatchStream: Sendable {
     /// Sends a heartbeat with the current resume token. This is safe while the send loop runs,
     /// because the token never points past an unsent event.
     private func heartbeat() {
-        let token = state.withLock { $0.position }.token(context.seal)
+        let (position, presence) = state.withLock { ($0.position, $0.presence) }
+        let token = position.token(context.seal)
         send(
             WatchEvent.with {
                 $0.resumeToken = token
                 $0.heartbeat = true
+                $0.presence = presence
                 if filter.isDesk { $0.problems = context.problems }
             }
         )
