@@ -13,6 +13,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import BIN, DESK, until
+from crm import Api
 from stage import Screen
 
 COUNT_TONES = """
@@ -142,6 +143,65 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     page.goto(f"{node.address}/desk/mine/{ed.case}")
     eva.see(re.compile(r"Visitor [0-9A-F]{4}"), "#customer")
     eva.see("shop.test/cart", "#customer")
+
+
+# The conversation as a reader and a screen reader get it.
+ENTRIES = """() => [...document.querySelectorAll("#log > li")].map(item => `${item.id} ${item.textContent}`)"""
+
+
+def test_a_hundred_updates_leave_the_page_alone(node, eva):
+    """Lines, notes and changes of the case, with a lost stream between them. The page ends as a fresh one begins."""
+    page, field = eva.page, eva.page.locator("#composer [role=textbox]")
+    node.ctl("settings", "set", "visitor-lines", "1000")
+    node.cluster.issue("sam")
+    sam, ann = Api(node.cluster, "sam"), Visitor(node, "My parcel has not come", name="Ann Lind")
+    page.locator("#rings").get_by_role("button", name="Accept").click()
+    expect(field).to_be_focused()
+    page.keyboard.type("Half a line")
+    page.locator("summary[data-key=P]").click()
+    page.locator("#do-park [name=reason]").fill("Waits for the carrier")
+    page.evaluate("""() => {
+      document.activeElement.setSelectionRange(6, 9);
+      window.before = [document.activeElement, ...document.querySelectorAll("#composer [role=textbox], #log > .line, #cases li a")];
+      window.updates = 0;
+      document.addEventListener("page:updated", () => updates++);
+    }""")
+    fetched = []
+    page.on("request", lambda request: "only=case" in request.url and fetched.append(request.url))
+    for number in range(100):
+        if number % 25 == 10:
+            sam("Cases/Execute", caseId=ann.case, note={"text": f"Word {number}."})
+        else:
+            ann.post("lines", text=f"Word {number}.")
+        page.wait_for_function("words => document.querySelector('#log').textContent.includes(words)", arg=f"Word {number}.")
+    assert page.evaluate("updates") >= 100
+    assert len(fetched) < 20, "a line comes with the stream"
+    sam("Cases/Execute", caseId=ann.case, update={"priority": "PRIORITY_HIGH"})
+    eva.see("High", "#customer dd summary:has(.soon)")
+    node.ctl("case", "redact", ann.case, "--words", "parcel", token=sam.token)
+    eva.see("My XXXXXX has not come")
+    assert page.evaluate("before[0] === document.activeElement && before.every(part => part.isConnected)")
+    assert page.evaluate("before[0].value.slice(before[0].selectionStart, before[0].selectionEnd)") == "for"
+    expect(field).to_have_text("Half a line")
+
+    # The lines that came while the node was away are there once, and in order.
+    page.context.set_offline(True)
+    node.kill()
+    node.start()
+    for number in range(3):
+        ann.post("lines", text=f"Missed {number}.")
+    page.context.set_offline(False)
+    eva.see("Missed 2.")
+    shown = page.evaluate(ENTRIES)
+    page.goto(f"{node.address}/desk/mine/{ann.case}?all=1")
+    assert shown == page.evaluate(ENTRIES)
+
+    # The menus that no update holds are current when they open, and the availability follows another client.
+    node.ctl("agent", "add", "nina", "--team", "support", "--display-name", "Nina Berg")
+    page.locator("summary[data-key=T]").click()
+    eva.see("Nina Berg", "#do-transfer-to-queue")
+    node.ctl("agent", "presence", "away", token=node.ctl("token", "issue", "eva")[0]["secret"])
+    eva.see("Away", "#availability summary")
 
 
 def test_the_desk_says_that_a_visitor_has_left(node, eva, pictures):

@@ -37,7 +37,7 @@ def settle_after_loads(page):
 
 
 def box_of(part):
-    """The place and size of an element. Playwright answers None if an update replaces it while it is measured."""
+    """The place and size of an element. Playwright answers None if an update removes it while it is measured."""
     return until("the element is shown", part.bounding_box)
 
 

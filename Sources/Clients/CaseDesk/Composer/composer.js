@@ -74,6 +74,9 @@ function openReplies(start) {
   filterReplies();
 }
 
+// A long list arrives after the case, and may find its place open already.
+document.addEventListener("page:updated", () => search && !search.field.hasAttribute("aria-controls") && openReplies(search.start));
+
 function filterReplies() {
   const line = richText().typed, { field, start, list, isSlash = line[start] === "/" } = search;
   const typed = line.slice(start), words = typed.replace(/^\//, "").toLowerCase();

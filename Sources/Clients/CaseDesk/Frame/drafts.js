@@ -155,7 +155,7 @@ export async function showKept() {
   const drafts = await Promise.all(["reply", "comment"].map(action => stored(`/cases/${id}/${action}`)));
   // A composer without a reply tab still shows the note.
   const texts = drafts.flatMap(draft => replyAndNote(JSON.parse(draft || "{}").values).slice(0, composer() ? 1 : 2)).filter(Boolean);
-  // An update may have replaced the place while the drafts were read.
+  // An update may have removed the place while the drafts were read.
   const place = document.querySelector("#kept");
   if (!place?.hidden) return;
   place.append(...texts.map(value => Object.assign(document.createElement("textarea"), { value, readOnly: true })));

@@ -6,7 +6,7 @@ import { fetchWhole } from "./pending.js";
 const filesMax = 20, bytesMax = 25 << 20;
 const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
-// The files that the user has selected, keyed by case. They are kept outside the form because a page update can replace
+// The files that the user has selected, keyed by case. They are kept outside the form because another case replaces
 // the form. They are uploaded when the message is sent.
 const chosen = new Map();
 
@@ -77,10 +77,16 @@ addEventListener("click", event => {
   close.focus();
 });
 
-addEventListener("toggle", async ({ target }) => {
+async function loadQuotation(target) {
   const answer = target.open && target.dataset.source && await fetchWhole(target.dataset.source);
   if (!answer?.ok || answer.redirected) return;
   // One long block of mixed text directions would freeze the tab.
   const blocks = answer.text.match(/.{1,4000}$|.{0,4000}\n|.{1,4000}/gsu) ?? [];
   target.lastChild.replaceChildren(...blocks.map(textContent => make("span", { className: "block", textContent })));
-}, true);
+}
+addEventListener("toggle", ({ target }) => loadQuotation(target), true);
+// The morph leaves a loaded text alone, but a change that reaches earlier entries may be a redaction.
+document.addEventListener("page:received", ({ detail: page }) => {
+  if (!page.querySelector("#log[data-first]") || opened(page).version === opened(document).version) return;
+  for (const fold of document.querySelectorAll("#log [data-source]")) fold.open ? loadQuotation(fold) : fold.lastChild.replaceChildren();
+});

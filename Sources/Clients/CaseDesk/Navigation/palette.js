@@ -74,7 +74,7 @@ function take(option) {
   const command = offered[numberOf(option)];
   if (!command) return;
   close(document.querySelector("#palette"));
-  // A live update may have replaced the element since the options were made.
+  // A live update may have moved the command to another element since the options were made.
   const current = commands().find(({ label, group }) => label === command.label && group === command.group);
   const element = command.element.isConnected ? command.element : current?.element;
   if (element) choose(element);
