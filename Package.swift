@@ -21,7 +21,7 @@ let packages: [(repository: String, from: Version, products: [String])] = [
 // MARK: - Sources
 
 let base = [
-    system("CCmark", pkgConfig: "libcmark", apt: "libcmark-dev"),
+    system("CCmark", pkgConfig: "libcmark-gfm", apt: "libcmark-gfm-extensions-dev"),
     system("CCurl", pkgConfig: "libcurl", apt: "libcurl4-openssl-dev"),
     system("CGMime", pkgConfig: "gmime-3.0", apt: "libgmime-3.0-dev"),
     system("CJansson", pkgConfig: "jansson", apt: "libjansson-dev"),
@@ -87,7 +87,7 @@ let cluster = [
 let cases = [
     library("Sources/Cases/CaseAPI", uses: ["Primitives"]),
     library("Sources/Cases/CaseJSON", uses: ["CJansson"]),
-    library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "CommonMark", "Translations"]),
+    library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "Translations"]),
     library("Sources/Cases/CaseKnowledge", uses: ["Primitives"]),
     library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
     library(
@@ -101,8 +101,8 @@ let cases = [
     library(
         "Sources/Cases/CaseStore",
         uses: [
-            "CaseAPI", "CaseCoordinator", "CaseDirectory", "CaseModel", "Primitives", "RaftCore",
-            "ReplicaStore", "WordMatch", "GRDB", "GRDBSQLite",
+            "CaseAPI", "CaseCoordinator", "CaseDirectory", "CaseModel", "CommonMark", "Primitives",
+            "RaftCore", "ReplicaStore", "WordMatch", "GRDB", "GRDBSQLite",
         ]
     ),
     library(
@@ -117,7 +117,10 @@ let cases = [
 let server = [
     library(
         "Sources/Server/Mail",
-        uses: ["CCurl", "CGMime", "COpenSSL", "CaseModel", "Curl", "Primitives", "Translations"]
+        uses: [
+            "CCurl", "CGMime", "COpenSSL", "CaseModel", "CommonMark", "Curl", "Primitives",
+            "Translations",
+        ]
     ),
     library(
         "Sources/Server/CaseBackup",
@@ -199,8 +202,8 @@ let programs = [
     program(
         "Sources/Programs/casectl",
         uses: [
-            "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "Primitives", "Translations",
-            "ArgumentParser",
+            "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "CommonMark", "Primitives",
+            "Translations", "ArgumentParser",
         ]
     ),
     program(
@@ -229,7 +232,7 @@ let support = [
 ]
 
 let moduleTests = [
-    suite("Tests/Modules/Base/CommonMarkTests", uses: ["CommonMark", "TestTraits"]),
+    suite("Tests/Modules/Base/CommonMarkTests", uses: ["CommonMark", "TestSupport", "TestTraits"]),
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives", "TestTraits"]),
     suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations", "TestTraits"]),
     suite("Tests/Modules/Base/WordMatchTests", uses: ["TestSupport", "TestTraits", "WordMatch"]),
@@ -475,7 +478,7 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
 // build. A module is optimised, with its assertions on, only if the tests save more time than the
 // compiler spends: Mail, for one, would cost 90 s and save 55. Debug information costs a fifth of the
 // time, so it needs CASECLUSTER_DEBUG_INFO=1.
-let optimised: Set = ["DiskSimulator", "Primitives", "WordMatch"]
+let optimised: Set = ["CommonMark", "DiskSimulator", "Primitives", "WordMatch"]
 for target in package.targets where target.type != .system && target.type != .plugin {
     var flags =
         Context.environment["CASECLUSTER_DEBUG_INFO"] == "1" ? [] : ["-Xfrontend", "-gnone"]

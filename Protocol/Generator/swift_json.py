@@ -38,7 +38,7 @@ KEYS = {
     "TextPart": "text is_unsupported source?",
     "DraftSource": "number id title version",
     "EndpointTest": "setting milliseconds",
-    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only is_unverified text field? from? to? attachments interaction has_raw call is_redacted articles hand_over?",
+    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only is_unverified text plain_text field? from? to? attachments interaction has_raw call is_redacted articles hand_over?",
     "ArticleUse": "article offered suggested scoring",
     "PublicArticle": "id title text",
     "ArticleReference": "id title? version?",

@@ -1,7 +1,7 @@
 /// The addresses that a text may link to.
 enum Links {
     private static let addressBytesMax = 2_048
-    private static let webSchemes = ["https://", "http://"]
+    private static let schemes = ["https://", "http://", "mailto:", "tel:"]
 
     /// Returns `address` if it names a web page, an email address, a phone number, or a path of
     /// this site.
@@ -12,31 +12,26 @@ enum Links {
             bytes.allSatisfy({ $0 >= 0x20 && $0 != UInt8(ascii: "\\") })
         else { return nil }
         let isPath = bytes.starts(with: "/".utf8) && !bytes.starts(with: "//".utf8)
-        let hasScheme = (webSchemes + ["mailto:", "tel:"]).contains {
-            address.lowercased().utf8.starts(with: $0.utf8)
-        }
+        let start = bytes.prefix(8).map { (65...90).contains($0) ? $0 + 32 : $0 }
+        let hasScheme = schemes.contains { start.starts(with: $0.utf8) }
         return isPath || hasScheme ? address : nil
     }
 
-    /// Makes a link of each web address in `text`. CommonMark does that only between `<` and `>`.
-    static func linking(_ text: String) -> [Markdown.Token] {
-        var tokens: [Markdown.Token] = []
-        var done = text.startIndex
-        for word in text.utf8.split(whereSeparator: { $0 <= 0x20 }) {
-            var address = word.drop { "(\"'".utf8.contains($0) }
-            guard webSchemes.contains(where: { address.starts(with: $0.utf8) }) else { continue }
-            // The sentence's punctuation is no part of the address.
-            let marks = address.contains(UInt8(ascii: "(")) ? ".,;:!?\"'" : ".,;:!?\"')"
-            while let last = address.last, marks.utf8.contains(last) {
-                address = address.dropLast()
+    /// Returns the file's name if `address` is `attachment:NAME`, with NAME percent-encoded.
+    static func fileName(in address: String) -> String? {
+        guard address.utf8.starts(with: Markdown.imageScheme.utf8) else { return nil }
+        var rest = Array(address.utf8).dropFirst(Markdown.imageScheme.utf8.count)
+        var name: [UInt8] = []
+        while let byte = rest.popFirst() {
+            guard byte == UInt8(ascii: "%"), rest.count >= 2,
+                let value = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16)
+            else {
+                name.append(byte)
+                continue
             }
-            guard let link = safe(String(Substring(address))) else { continue }
-            tokens += [
-                .text(String(Substring(text.utf8[done..<address.startIndex]))),
-                .open(.link(link)), .text(link), .close(.link(link)),
-            ]
-            done = address.endIndex
+            name.append(value)
+            rest = rest.dropFirst(2)
         }
-        return tokens + [.text(String(Substring(text.utf8[done...])))]
+        return String(decoding: name, as: UTF8.self)
     }
 }

@@ -1,8 +1,9 @@
 extension Markdown {
-    /// The text for an email or a reply: the author's words and line breaks, lists with `-` or
+    /// The text without markup: the author's words and line breaks, lists with `-` or
     /// numbers, and each link's address in brackets after its text.
     /// `site`, such as `https://help.example`, stands before a link that is only a path.
     package func plainText(site: String = "") -> String {
+        if let verbatim { return verbatim }
         var writer = PlainTextWriter(site: site)
         for token in tokens { writer.write(token) }
         return writer.text
@@ -10,6 +11,9 @@ extension Markdown {
 }
 
 private struct PlainTextWriter {
+    /// A longer text goes on without indentation, which could make it many times as large.
+    private static let indentedBytesMax = 512 << 10
+
     let site: String
     private(set) var text = ""
     /// The start of each line, one part for each open quotation and list item.
@@ -35,11 +39,17 @@ private struct PlainTextWriter {
                 breaks = min(breaks + 1, 2)
             }
             endBlock()
+        case .image(let name, let description):
+            write(.text(Markdown.placeholder(name, description)))
         case .lineBreak: breaks = 1
-        case .rule, .close(.paragraph), .close(.heading): endBlock()
-        case .open(.quotation): indents.append("  ")
+        case .rule:
+            write("---")
+            endBlock()
+        case .close(.paragraph), .close(.heading): endBlock()
+        case .open(.quotation): indents.append("> ")
         case .open(.list(let start, let isTight)): lists.append((start, isTight))
-        case .open(.item):
+        case .open(.item(let number)):
+            if let number { lists[lists.count - 1].next = number }
             let bullet = lists[lists.count - 1].next.map { "\($0). " } ?? "- "
             lists[lists.count - 1].next? += 1
             bullets[indents.count] = bullet
@@ -56,7 +66,8 @@ private struct PlainTextWriter {
         case .open(.link): linkText = ""
         case .close(.link(let address)):
             let whole = address.utf8.starts(with: "/".utf8) ? site + address : address
-            guard !["", "mailto:", "tel:"].contains(where: { $0 + linkText == whole }) else {
+            guard !["", "http://", "mailto:", "tel:"].contains(where: { $0 + linkText == whole })
+            else {
                 break
             }
             write(linkText.isEmpty ? whole : " (\(whole))")
@@ -74,7 +85,9 @@ private struct PlainTextWriter {
 
     private mutating func beginLine() {
         if !text.isEmpty { text += String(repeating: "\n", count: breaks) }
-        for (position, indent) in indents.enumerated() { text += bullets[position] ?? indent }
+        if text.utf8.count < Self.indentedBytesMax {
+            for (position, indent) in indents.enumerated() { text += bullets[position] ?? indent }
+        }
         (breaks, bullets) = (0, [:])
     }
 }

@@ -1,5 +1,4 @@
 import CaseAPI
-import CommonMark
 import Translations
 
 /// The words with which a person's reply quotes the knowledge base.
@@ -16,12 +15,13 @@ package struct ArticleQuote: Sendable {
         language = value("language")
     }
 
-    /// Returns the article as plain text. A public article ends with its link.
+    /// Returns the article in Markdown. A public article ends with its link.
     package func text(of article: Article) -> String {
         let t = Language.named(article.language) ?? Language.named(language) ?? .english
-        let text = Markdown(article.text).plainText(site: site)
+        // A path leads nowhere in an email.
+        let text = article.text.replacing(/\]\(\/(?!\/)/) { _ in "](\(site)/" }
         let link = article.isPublic ? HelpLink.url(of: article.name, at: site) : nil
-        return (text.isEmpty ? article.title : text)
+        return (text.isEmpty ? article.title.escapedAsMarkdown : text)
             + (link.map { "\n\n" + t("Read more: \($0)") } ?? "")
     }
 }

@@ -98,7 +98,7 @@ def first_answer(post, node, browser, pictures):
     eva.send("Send and keep open")
     answer = post.take("ann")
     assert files(answer) == {"plån.png": plan} and answer["In-Reply-To"] == mail["Message-ID"]
-    assert "<b>today</b>" in answer.get_body("html").get_content() and "**today**" in answer.get_body("plain").get_content()
+    assert "<strong>today</strong>" in answer.get_body("html").get_content() and "We come today:" in answer.get_body("plain").get_content()
     assert answer["Return-Path"].startswith("<help+")
 
     assert "/trap" not in Provider.requests

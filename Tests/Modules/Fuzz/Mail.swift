@@ -1,4 +1,5 @@
 import CaseModel
+import CommonMark
 import Mail
 
 /// Parses libFuzzer's input as a mail, a chat, a call and a reply's markup.
@@ -8,7 +9,11 @@ func fuzz(_ start: UnsafePointer<UInt8>, _ count: Int) -> Int32 {
     // A refusal is a correct answer. The fuzzer looks for traps, slow inputs and large allocations.
     _ = try? ChatParser.parse(bytes)
     _ = try? CallParser.parse(bytes)
-    _ = ReplyFormat.html(String(decoding: bytes, as: UTF8.self))
+    let source = String(decoding: bytes, as: UTF8.self)
+    let start = Markdown(startOfMessage: String(source.prefix(160)))
+    for text in [Markdown(source), Markdown(message: source, images: ["a"]), start] {
+        _ = (text.html(), text.plainText(), text.excerpt())
+    }
     var centre = MailCentre()
     centre.masksCardNumbers = true
     guard let (contact, _) = try? MailParser.parse(bytes, centre: centre, keptBytesMax: 2_048)

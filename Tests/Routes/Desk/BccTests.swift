@@ -50,7 +50,7 @@ import Testing
             check(try await recipients(of: "Restart it"), is: open + ["lawyer@firm.example"])
             try await sam.visit("/desk/mine/\(id)")
             sam.see("Resolved", in: "#moves")
-            sam.see("today", in: "#log .us b")
+            sam.see("today", in: "#log .us strong")
 
             try await node.ctl("requester add ann --address ann@kund.example")
             let ann = try await node.client(for: "ann")

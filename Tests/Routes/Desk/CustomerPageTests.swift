@@ -82,7 +82,7 @@ import Testing
             )
             try await kim.visit("/my/\(id)")
             kim.see("Waiting for your reply", in: "#moves")
-            kim.see(["cable"], in: "#log li li b")
+            kim.see(["cable"], in: "#log li li strong")
             try await kim.click("Your cases")
             kim.see("Waiting for your reply", in: ".many")
             try await node.ctl("case resume \(id)", as: office.sam)
@@ -119,7 +119,7 @@ import Testing
             let email = try await outbox.email { $0.text.contains("the fuse") }
             check(email["From"], is: "Eva at Tallvik Fibre <support@example.com>")
             // The text is not in Base64.
-            check(email.raw, has: "Change **the fuse**")
+            check(email.raw, has: "Change the fuse")
             let preview = try await node.ctl("email preview \(id)", as: office.eva)[0]["html"].text
             let sent = email.html.replacing(/ccl_[\w-]+/, with: "preview")
             check(preview.split { $0.isWhitespace }, is: sent.split { $0.isWhitespace })

@@ -21,7 +21,7 @@ import Testing
             let link = "https://help.example.com/help/refund"
             check(
                 reply["text"].text,
-                is: "Hello Kim!\n\nRefunds\n\nIn 5 days.\n\nRead more: \(link)"
+                is: "Hello Kim!\n\n## Refunds\n\nIn 5 days.\n\nRead more: \(link)"
             )
             check(reply["articles"]["article"]["id"], is: "refund")
             try await node.ctl(

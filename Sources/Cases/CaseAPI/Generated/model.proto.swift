@@ -1775,7 +1775,7 @@ public struct SupervisorAlert: Hashable, Sendable, CallMessage {
 
 /// An AI agent's draft of an answer.
 public struct Draft: Hashable, Sendable, CallMessage {
-    /// The suggested reply.
+    /// The suggested reply, in Markdown.
     public var text: String = ""
     /// The principal who wrote the draft.
     public var by: String = ""
@@ -1801,7 +1801,7 @@ public struct Draft: Hashable, Sendable, CallMessage {
 
 /// The last public message of a case.
 public struct LastMessage: Hashable, Sendable, CallMessage {
-    /// The start of the message, as one line of at most 160 bytes.
+    /// The start of the message without markup, as one line of at most 160 bytes.
     public var text: String = ""
     /// The author, usually as a principal name. A third party appears by mail address, and staff in a
     /// chat appear by chat name. Empty if staff recorded the message on the customer's behalf.
@@ -1952,6 +1952,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var action: String = ""
         internal var staffOnly: Bool = false
         internal var text: String = ""
+        internal var plainText: String?
         internal var field: String = ""
         internal var from: String = ""
         internal var to: String = ""
@@ -1976,6 +1977,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(340, self.isUnverified)
             writer.plain(330, self.otherNumber)
+            writer.optional(205, self.plainText)
             writer.optional(191, self.handOver)
             writer.optional(190, self.articles)
             writer.plain(145, self.isRedacted)
@@ -2029,6 +2031,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isRedacted = try reader.plain(145)
             self.articles = try reader.known(190)
             self.handOver = try reader.known(191)
+            self.plainText = try reader.optional(205)
             self.otherNumber = try reader.plain(330)
             self.isUnverified = try reader.plain(340)
         }
@@ -2078,10 +2081,16 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.staffOnly }
         _modify { Box.makeUnique(&box); yield &box.value.staffOnly }
     }
-    /// The message text, or the reason for the action.
+    /// The message text, or the reason for the action. The help desk's own replies and notes are
+    /// Markdown, in which `![words](attachment:NAME)` shows the picture NAME of `attachments`.
     public var text: String {
         get { box.value.text }
         _modify { Box.makeUnique(&box); yield &box.value.text }
+    }
+    /// The text without its markup. Set only if it is Markdown and has any.
+    public var plainText: String? {
+        get { box.value.plainText }
+        _modify { Box.makeUnique(&box); yield &box.value.plainText }
     }
     /// The field, tag or link that changed, or empty.
     public var field: String {
@@ -2192,7 +2201,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 205: "plain_text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number"] }
 }
 
 /// A line of a chat.

@@ -525,6 +525,7 @@ field Entry 105 call call PhoneCall optional
 field Entry 145 is_redacted isRedacted bool plain
 field Entry 190 articles articles ArticleUse optional
 field Entry 191 hand_over handOver HandOverReason plain
+field Entry 205 plain_text plainText string optional
 field Entry 330 other_number otherNumber uint64 plain
 field Entry 340 is_unverified isUnverified bool plain
 field ChatLine 1 at at int64 plain

@@ -11,6 +11,7 @@ struct WordMask: Sendable {
     /// Only for lookups, because its order is random.
     private let places: [UInt64: EntryPlaces]
     private let previewAt: Timestamp?
+    private let isPreviewMarkdown: Bool
     /// The record's texts, before and after.
     private let oldTexts: [[UInt8]]
     private var newTexts: [[UInt8]]
@@ -20,6 +21,7 @@ struct WordMask: Sendable {
         copy.changeFreeTexts { _, text in texts.append(Array(text.utf8)) }
         places = Dictionary(words.entries.map { ($0.entry, $0) }) { first, _ in first }
         previewAt = record.lastMessage?.at
+        isPreviewMarkdown = record.lastMessage?.isMarkdown == true
         oldTexts = texts
         newTexts = texts
     }
@@ -80,8 +82,9 @@ struct WordMask: Sendable {
             let masked = ChatTranscript.lines(of: new).last?.text ?? ""
             versions.append((line, masked.utf8.count == line.utf8.count ? masked : whole))
         }
-        for (before, after) in versions
-        where LastMessageRecord.line(before).utf8.starts(with: oldTexts[0]) {
+        for (before, after) in versions {
+            let preview = LastMessageRecord.line(before, keepsBreaks: isPreviewMarkdown)
+            guard preview.utf8.starts(with: oldTexts[0]) else { continue }
             copyMarks(of: LastMessageRecord.line(after), to: 0)
         }
     }

@@ -117,6 +117,7 @@ private struct VisibleText {
     private static let other: UInt8 = 0x80
     private static let invisible: UInt8 = 0
     private static let referenceBytesMax = 10
+    private static let marksMax = 4
     private static let inlineTags: ShortWords = [
         "a", "b", "em", "font", "i", "span", "strong", "u", "wbr",
     ]
@@ -154,10 +155,28 @@ private struct VisibleText {
         position &+= 1
         if byte >= 0x80 { return Self.character(scalar(after: byte)) }
         if byte &- 65 < 26 { return byte | 32 }
+        if byte == 42 || byte == 95 || byte == 96 || byte == 126, skipsMarks() {
+            return Self.invisible
+        }
         if readsTags, byte == 60 { return tag() }
         if readsTags, byte == 38 { return reference() }
         // HTML shows a line break of its source as a space.
         return readsTags && (byte == 10 || byte == 13) ? 32 : byte
+    }
+
+    /// Passes Markdown's marks at the start or the end of a number, as in `_4111 **1111** …_`.
+    private mutating func skipsMarks() -> Bool {
+        var end = position
+        while end < min(count, position + Self.marksMax),
+            bytes[end] == 42 || bytes[end] == 95 || bytes[end] == 96 || bytes[end] == 126
+        { end &+= 1 }
+        let before = position > 1 ? bytes[position - 2] : 32
+        let after = end < count ? bytes[end] : 32
+        func isInWord(_ byte: UInt8) -> Bool { byte &- 48 < 10 || (byte | 32) &- 97 < 26 }
+        guard before &- 48 < 10 && !isInWord(after) || after &- 48 < 10 && !isInWord(before)
+        else { return false }
+        position = end
+        return true
     }
 
     /// Decodes UTF-8 of two or three bytes. Any other byte counts as Windows-1252.

@@ -2092,7 +2092,7 @@ package struct Deletion: Hashable, Sendable, ProtoMessage {
 
 /// The last public message of a case. Lists display it to show whose turn it is.
 package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
-    /// The start of the message, as one line.
+    /// The start of the message, as one line. Markdown keeps its line breaks, which are markup.
     package var text: String
     /// The author's principal ID. For a third party's mail, this is the plain mail address. For staff
     /// in a chat, it is their chat name. Empty if staff entered the message on the customer's behalf.
@@ -2100,20 +2100,24 @@ package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
     /// True if the message counts as coming from the customer rather than from staff.
     package var isCustomers: Bool
     package var at: Timestamp
+    package var isMarkdown: Bool
 
     package init(
         text: String = "",
         from: PrincipalID,
         isCustomers: Bool = false,
-        at: Timestamp
+        at: Timestamp,
+        isMarkdown: Bool = false
     ) {
         self.text = text
         self.from = from
         self.isCustomers = isCustomers
         self.at = at
+        self.isMarkdown = isMarkdown
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(205, self.isMarkdown)
         writer.plain(4, self.at)
         writer.plain(3, self.isCustomers)
         writer.plain(2, self.from)
@@ -2125,6 +2129,7 @@ package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
         self.from = try reader.plain(2)
         self.isCustomers = try reader.plain(3)
         self.at = try reader.plain(4)
+        self.isMarkdown = try reader.plain(205)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -2132,6 +2137,7 @@ package struct LastMessageRecord: Hashable, Sendable, ProtoMessage {
         guard left.from == right.from else { return false }
         guard left.isCustomers == right.isCustomers else { return false }
         guard left.at == right.at else { return false }
+        guard left.isMarkdown == right.isMarkdown else { return false }
         return true
     }
 }

@@ -5,8 +5,15 @@ extension LastMessageRecord {
     package static let textBytesMax = 160
 
     /// Shortens a text to one line.
-    package init(_ text: String, from: PrincipalID, isCustomers: Bool, at: Timestamp) {
-        self.text = Self.line(text)
+    package init(
+        _ text: String,
+        from: PrincipalID,
+        isCustomers: Bool,
+        isMarkdown: Bool = false,
+        at: Timestamp
+    ) {
+        self.text = Self.line(text, keepsBreaks: isMarkdown)
+        self.isMarkdown = isMarkdown
         self.from = from
         self.isCustomers = isCustomers
         self.at = at
@@ -32,11 +39,12 @@ extension LastMessageRecord {
 
     /// Collapses white space and truncates at a scalar boundary. Uses no Unicode tables, so all
     /// replicas get the same result.
-    static func line(_ text: String) -> String {
+    static func line(_ text: String, keepsBreaks: Bool = false) -> String {
         var text = text
         return text.withUTF8 { bytes in
             String(unsafeUninitializedCapacity: textBytesMax) { line in
                 var (index, count, isGap) = (0, 0, false)
+                var gap: UInt8 = 0x20
                 while index < bytes.count {
                     let first = bytes[index]
                     if (0x21..<0x7F).contains(first), !isGap, count < textBytesMax {
@@ -48,11 +56,14 @@ extension LastMessageRecord {
                     index = scalar.endIndex
                     switch scalar.reduce(UInt32(0), { $0 << 8 | UInt32($1) }) {
                     // Controls, space, and the UTF-8 of U+0085, U+00A0, U+2028 and U+2029.
-                    case 0...0x20, 0x7F, 0xC285, 0xC2A0, 0xE280A8, 0xE280A9: isGap = count > 0
+                    case 0...0x20, 0x7F, 0xC285, 0xC2A0, 0xE280A8, 0xE280A9:
+                        if !isGap { gap = 0x20 }
+                        if keepsBreaks, first == 0x0A { gap = first }
+                        isGap = count > 0
                     default:
                         let start = count + (isGap ? 1 : 0)
                         guard start + scalar.count <= textBytesMax else { return count }
-                        if isGap { line[count] = 0x20 }
+                        if isGap { line[count] = gap }
                         (count, isGap) = (line[start...].initialize(fromContentsOf: scalar), false)
                     }
                 }

@@ -15,6 +15,21 @@ extension CaseEvent {
         }
     }
 
+    /// The event's message if it is Markdown, given its author's role. That is so for the help desk's
+    /// own replies and notes, and never for a customer's words, an incoming email or a transcript.
+    package func markdown(by role: Role) -> String? {
+        if let interaction, interaction.channel != .api, interaction.sentTo.isEmpty { return nil }
+        switch self {
+        case .created(let new): return role.isPerson ? new.firstMessage.text : nil
+        case .commentAdded(let message, false):
+            let isAcknowledgement = role == .intake && outgoingMail != nil
+            return role.isStaff || role == .system || isAcknowledgement ? message.text : nil
+        case .noteAdded(let text, _), .drafted(let text): return role.isStaff ? text : nil
+        case .replyScheduled(let message): return message.text
+        default: return nil
+        }
+    }
+
     /// The event's raw message. Empty if there is none.
     package var raw: [UInt8] { interaction?.raw ?? [] }
 

@@ -77,7 +77,8 @@ extension CaseRecord {
             // Its author is then left empty. A colleague's email to the customer names its author.
             let isOthers = actor.role.isStaff || !new.firstMessage.from.isEmpty
             let from = isOthers ? PrincipalID(new.firstMessage.from) : new.requester.principal
-            note(new.firstMessage, from: from, isCustomers: true, at)
+            let isMarkdown = event.markdown(by: actor.role) != nil
+            note(new.firstMessage, from: from, isCustomers: true, isMarkdown: isMarkdown, at)
         case .statusChanged(let from, let to, _, _):
             if action == .rejectSolution {
                 isRejected = true
@@ -141,6 +142,7 @@ extension CaseRecord {
                 message,
                 from: byThirdParty ? PrincipalID(message.from) : actor.id,
                 isCustomers: isFromOutside,
+                isMarkdown: event.markdown(by: actor.role) != nil,
                 at
             )
         case .escalated(let handed):
@@ -287,6 +289,7 @@ extension CaseRecord {
         _ message: CaseMessage,
         from: PrincipalID,
         isCustomers: Bool,
+        isMarkdown: Bool,
         _ at: Timestamp
     ) {
         var (text, from) = (message.text, from)
@@ -300,7 +303,13 @@ extension CaseRecord {
         case .call: from = PrincipalID("")
         case .email, .api, nil: break
         }
-        lastMessage = LastMessageRecord(text, from: from, isCustomers: isCustomers, at: at)
+        lastMessage = LastMessageRecord(
+            text,
+            from: from,
+            isCustomers: isCustomers,
+            isMarkdown: isMarkdown,
+            at: at
+        )
     }
 
     /// Sets when a resolved case closes automatically. The customer's time to reopen the case

@@ -1,4 +1,5 @@
 import CaseModel
+import CommonMark
 import Primitives
 import ReplicaStore
 
@@ -111,7 +112,9 @@ extension ShardReader {
                 inside: select.value(2)
             )
             for entry in entries.reversed() {
-                add(entry.event.searchableTexts, entry: entry.number)
+                var found = entry.event.searchableTexts
+                if !found.isEmpty, let markdown = entry.markdown { found[0] = markdown.plainText() }
+                add(found, entry: entry.number)
                 guard let quote = entry.event.interaction?.fullText, !quote.isEmpty,
                     quotedBytes < CaseText.quotesBytesMax
                 else { continue }

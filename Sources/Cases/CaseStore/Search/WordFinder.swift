@@ -17,7 +17,7 @@ package struct WordFinder: Sendable {
     /// A title of this size may have been cut, at a character of up to four bytes.
     private static let cutTitleBytesMin = LastMessageRecord.textBytesMax - 4
 
-    package enum Format: Sendable { case plain, html, json }
+    package enum Format: Sendable { case plain, html, json, markdown }
 
     /// The places in one text or event.
     package struct Found: Sendable {
@@ -66,15 +66,24 @@ package struct WordFinder: Sendable {
         !matches(in: Reading(bytes, format), isCut: false).isEmpty
     }
 
-    /// Returns the places in all of an event's free texts.
-    package func places(in event: CaseEvent) -> Found {
+    /// Returns the places in all of an event's free texts. `role` is its author's.
+    package func places(in event: CaseEvent, by role: Role = .requester) -> Found {
+        let markdown = event.markdown(by: role)
         var (all, message) = (Found(), Found())
         for (index, (kind, text)) in event.freeTexts.enumerated() where !text.isEmpty {
-            let reading = Reading(Array(text.utf8), kind == .html ? .html : .plain)
+            var reading = Reading(Array(text.utf8), kind == .html ? .html : .plain)
             let isCut = kind == .title && text.utf8.count >= Self.cutTitleBytesMin
-            let found = matches(in: reading, isCut: isCut)
+            var found = matches(in: reading, isCut: isCut)
+            var bounds = reading.bounds(of: found)
+            // Markdown has the words as they are shown, or as they are written, as in an address.
+            if markdown != nil, kind == .title || text == markdown {
+                let shown = Reading(Array(text.utf8), .markdown)
+                let more = matches(in: shown, isCut: isCut)
+                bounds = Self.union(bounds, shown.bounds(of: more))
+                if more.count >= found.count { (reading, found) = (shown, more) }
+            }
             guard !found.isEmpty else { continue }
-            all.texts.append(TextPlaces(text: UInt32(index), bounds: reading.bounds(of: found)))
+            all.texts.append(TextPlaces(text: UInt32(index), bounds: bounds))
             let excerpts = found.prefix(Self.excerptsMax).map { Self.excerpt($0, of: reading) }
             // The versions of one message count once.
             if kind == .title || kind == .other {
@@ -87,6 +96,20 @@ package struct WordFinder: Sendable {
         all.count += message.count
         all.excerpts += message.excerpts
         return all
+    }
+
+    private static func union(_ first: [UInt32], _ second: [UInt32]) -> [UInt32] {
+        let all = first + second
+        let ranges = stride(from: 1, to: all.count, by: 2).map { all[$0 - 1]..<all[$0] }
+        var bounds: [UInt32] = []
+        for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
+            if let end = bounds.last, end >= range.lowerBound {
+                bounds[bounds.count - 1] = max(end, range.upperBound)
+            } else {
+                bounds += [range.lowerBound, range.upperBound]
+            }
+        }
+        return bounds
     }
 
     /// Returns the matching ranges of glyphs, ascending and apart. If the text `isCut`, it may end
@@ -207,9 +230,39 @@ private struct Reading {
                 start = skipTag(at: start)
                 continue
             }
+            if format == .markdown, let end = endOfMarkup(in: start..<range.upperBound) {
+                start = end
+                continue
+            }
             let (value, end) = escape(in: start..<range.upperBound) ?? character(at: start)
             take(Unicode.Scalar(value) ?? "\u{FFFD}", at: start..<end)
             start = end
+        }
+    }
+
+    /// Returns the end of the Markdown that begins `range` and that a reader does not see.
+    private func endOfMarkup(in range: Range<Int>) -> Int? {
+        let (start, rest) = (range.lowerBound, bytes[range])
+        let before = start > 0 ? bytes[start - 1] : 32
+        let after = rest.dropFirst().first ?? 32
+        func isInWord(_ byte: UInt8) -> Bool { byte &- 48 < 10 || (byte | 32) &- 97 < 26 }
+        switch Unicode.Scalar(bytes[start]) {
+        case "*", "_", "~":
+            let isText = isInWord(before) && isInWord(after) || before <= 32 && after <= 32
+            return isText ? nil : start + 1
+        case "`", "[": return start + 1
+        case "]":
+            guard after == 40 else { return start + 1 }
+            // The search ends at the next link, so that the cost stays linear.
+            var depth = 0
+            for index in range.dropFirst() {
+                if bytes[index] == 93 || bytes[index] == 10 { break }
+                depth += bytes[index] == 40 ? 1 : bytes[index] == 41 ? -1 : 0
+                if depth == 0 { return index + 1 }
+            }
+            return start + 1
+        case "-", "#": return isLineStart && (after == 32 || after == 35) ? start + 1 : nil
+        default: return nil
         }
     }
 
@@ -259,7 +312,7 @@ private struct Reading {
         return (value, start + size)
     }
 
-    /// Decodes the character reference of HTML, or the escape of JSON, at the start of `range`.
+    /// Decodes the character reference of HTML, or the escape of JSON or Markdown, at the start of `range`.
     private func escape(in range: Range<Int>) -> (value: UInt32, end: Int)? {
         let start = range.lowerBound
         if decodesPercent, let decoded = percentEscape(in: range) { return decoded }
@@ -272,7 +325,12 @@ private struct Reading {
             let value = UInt32(String(decoding: digits, as: UTF8.self), radix: 16)
             return value.map { ($0, digits.endIndex) }
         }
-        guard format == .html, bytes[start] == 38,
+        if format == .markdown, bytes[start] == 92, range.count > 1 {
+            let next = bytes[start + 1]
+            let isSign = next &- 33 < 94 && next &- 48 >= 10 && (next | 32) &- 97 >= 26
+            return isSign ? (UInt32(next), start + 2) : nil
+        }
+        guard format == .html || format == .markdown, bytes[start] == 38,
             let end = bytes[range].prefix(Self.referenceBytesMax).firstIndex(of: 59)
         else { return nil }
         let name = String(decoding: bytes[start + 1..<end], as: UTF8.self).lowercased()

@@ -39,7 +39,8 @@ struct ChatLineEvent: ChatEvent {
     /// True for a line of the built-in AI agent's, which is never the reply that the visitor waits for.
     let isBuiltIn: Bool
     let text: String
-    /// A formatted reply, as HTML that is safe to embed. Otherwise empty.
+    /// A formatted reply, as HTML that is safe to embed. Otherwise empty. An `img` has the index of
+    /// its file in `data-file`.
     let html: String
     let files: [File]
     /// The article that an AI agent quotes. `html` is its text.
@@ -52,7 +53,7 @@ struct ChatLineEvent: ChatEvent {
         guard [.created, .comment].contains(entry.kind),
             !entry.text.isEmpty || !entry.attachments.isEmpty
         else { return nil }
-        (number, version, at, text) = (entry.number, entry.version, entry.atMs, entry.text)
+        (number, version, at, text) = (entry.number, entry.version, entry.atMs, entry.shownText)
         mine = entry.role == .requester || entry.kind == .created
         isAI = entry.role == .aiAgent
         isBuiltIn = entry.actor == PrincipalID.assistant.rawValue
@@ -61,7 +62,7 @@ struct ChatLineEvent: ChatEvent {
             article = use.article.map { ChatArticle(id: $0.id, title: $0.title) }
             offered = use.offered.map { ChatArticle(id: $0.id, title: $0.title) }
         }
-        html = mine ? "" : article == nil ? entry.html : ChatArticle.html(of: text)
+        html = mine ? "" : article == nil ? entry.html : ChatArticle.html(of: entry.text)
         files = entry.attachments.map {
             let isPicture = $0.mediaType.hasPrefix("image/") && $0.byteCount <= Self.pictureBytesMax
             return File(name: $0.fileName, bytes: $0.byteCount, isPicture: isPicture)

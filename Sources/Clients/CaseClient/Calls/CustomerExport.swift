@@ -92,7 +92,7 @@ struct ExportedEntry: Encodable {
 
     init(_ entry: CaseEntry) {
         func given(_ text: String) -> String? { text.isEmpty ? nil : text }
-        (number, at, actor, text) = (entry.number, entry.at, entry.actor, entry.text)
+        (number, at, actor, text) = (entry.number, entry.at, entry.actor, entry.shownText)
         (kind, role, staffOnly) = (entry.kind?.label, entry.role?.label, entry.staffOnly)
         (field, from, to) = (given(entry.field), given(entry.from), given(entry.to))
         unverified = entry.isUnverified

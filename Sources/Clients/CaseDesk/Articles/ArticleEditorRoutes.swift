@@ -103,11 +103,11 @@ extension DeskRoutes {
         }
         let asked =
             source.entry == 0 ? entries.first(where: isCustomers) : entries.last(where: isCustomers)
-        let question = (asked?.text ?? "").prefix(CaseSource.questionCharactersMax)
+        let question = (asked?.shownText ?? "").prefix(CaseSource.questionCharactersMax)
         let reply = entries.last { $0.number == source.entry && !isCustomers($0) }
-        return (
-            question.split(whereSeparator: \.isWhitespace).joined(separator: " "), reply?.text ?? ""
-        )
+        // An article can't keep the reply's images.
+        let text = (reply?.text ?? "").replacing(/!\[[^\[\]\n]*\]\(attachment:[^()\s]*\)/, with: "")
+        return (question.split(whereSeparator: \.isWhitespace).joined(separator: " "), text)
     }
 
     @Sendable private func create(

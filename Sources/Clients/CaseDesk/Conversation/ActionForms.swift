@@ -214,7 +214,7 @@ struct ActionForms {
                     || $0.kind == .comment && ($0.role == .requester || !$0.from.isEmpty)
             } ?? []
         return incoming.suffix(Self.forwardChoicesMax).reversed().map {
-            ("\($0.number)", String($0.text.prefix(40)))
+            ("\($0.number)", String($0.shownText.prefix(40)))
         } + [("0", t("No message"))]
     }
 

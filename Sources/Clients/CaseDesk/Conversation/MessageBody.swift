@@ -7,10 +7,6 @@ import WebPages
 /// Renders the body of a message: its formatted text, its collapsed quoted text and its
 /// attachments.
 struct MessageBody {
-    private static let pictureTypes = [
-        "image/png", "image/jpeg", "image/jpg", "image/gif", "image/webp", "image/bmp",
-        "image/avif",
-    ]
     /// The maximum number of attachments that get a preview. Further images are listed as files.
     private static let picturesMax = 50
     private static let endingCharactersMax = 12
@@ -19,7 +15,7 @@ struct MessageBody {
     let t: Language
     let caseID: CaseID
     let entry: CaseEntry
-    /// The plain text with its @mentions highlighted, if it has any.
+    /// The text or its HTML with its @mentions highlighted, if it has any.
     var highlighted: HTML?
 
     private var path: String { "/cases/\(caseID)/entries/\(entry.number)" }
@@ -28,7 +24,12 @@ struct MessageBody {
         guard !entry.isRedacted else {
             return #"<p class="text soft"><i>\#(t("This message was removed."))</i></p>"#
         }
-        if let articles { return #"<section class="text rich articles">\#(articles)</section>"# }
+        if let articles {
+            return #"<section class="text rich staff articles">\#(articles)</section>"#
+        }
+        guard entry.plainText == nil else {
+            return #"<section class="text rich staff">\#(formatted())</section>\#(files)"#
+        }
         guard entry.html.isEmpty else {
             let remote: HTML =
                 entry.html.contains("<img data-src=")
@@ -64,8 +65,8 @@ struct MessageBody {
             #"<li dir="auto"><a href="\#(HelpLink.path(of: article.id))" target="_blank">\#(article.title)</a></li>"#
         }
         guard !titles.isEmpty else { return nil }
-        let words: HTML? =
-            isAcknowledgement ? #"<p class="text">\#(Self.blocks(of: entry.text))</p>"# : nil
+        let text = Markdown(message: entry.text).html(topHeading: 3, opensNewTab: true)
+        let words: HTML? = isAcknowledgement ? HTML(stringLiteral: text) : nil
         return "\(words)<p>\(t("These articles may help"))</p><ul>\(titles)</ul>"
     }
 
@@ -92,10 +93,10 @@ struct MessageBody {
         #"<details class="quoted" id="text-\#(caseID)-\#(entry.number)" data-source="\#(path)/text"><summary>\#(title)</summary><p></p></details>"#
     }
 
-    /// Returns the mail's HTML for display. The string replacements below match only real tags,
+    /// Returns the message's HTML for display. The string replacements below match only real tags,
     /// because the node has sanitized the HTML and escaped every `<` in its text.
     func formatted(loadsPictures: Bool = false) -> HTML {
-        var text = entry.html
+        var text = highlighted?.text ?? entry.html
         for (index, file) in entry.attachments.enumerated() where file.isRedacted {
             text = text.replacingOccurrences(of: "<img data-file=\"\(index)\"", with: "<img hidden")
         }
@@ -113,7 +114,7 @@ struct MessageBody {
         return HTML(stringLiteral: text)
     }
 
-    /// The indexes of the attachments that the mail's HTML shows in their places.
+    /// The indexes of the attachments that the message's HTML shows in their places.
     private var placedPictures: Set<Int> {
         let start = "img data-file=\"".utf8
         let tags = entry.html.utf8.split(separator: UInt8(ascii: "<")).filter {
@@ -129,12 +130,17 @@ struct MessageBody {
     var files: HTML {
         guard !entry.attachments.isEmpty else { return .nothing }
         let placed = placedPictures
-        let items = entry.attachments.enumerated().map { index, file -> HTML in
+        // An email's pictures stay in the list, because its sender may have made them tiny.
+        let listed = entry.attachments.enumerated().filter {
+            entry.plainText == nil || !placed.contains($0.offset)
+        }
+        guard !listed.isEmpty else { return .nothing }
+        let items = listed.map { index, file -> HTML in
             guard !file.isRedacted else {
                 return #"<li class="soft"><i>\#(t("Attachment removed"))</i></li>"#
             }
             let address = "\(path)/files/\(index)"
-            let isPicture = Self.pictureTypes.contains(file.mediaType)
+            let isPicture = file.isPicture
             let isShown = isPicture && index < Self.picturesMax && !placed.contains(index)
             let picture: HTML =
                 isShown ? #"<img src="\#(address)" alt="" loading="lazy">"# : .nothing

@@ -11,7 +11,7 @@ extension Area {
 extension DeskRoutes {
     /// A forwarded email holds a stranger's markup, so a preview may load and run nothing.
     private static let emailPolicy =
-        "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'; sandbox"
+        "default-src 'none'; img-src data:; style-src 'unsafe-inline'; frame-ancestors 'self'; sandbox"
     private static let previewedSettings = ["centre-name", "sender-name", "signature", "language"]
 
     fileprivate func addEmailPreview(to router: DeskRouter) {

@@ -50,7 +50,7 @@ struct CaseRow {
             } else if isRejected {
                 "\(t("Solution rejected by \(t.customer(of: record))"))"
             } else if isOurs {
-                "\(hasBounced ? bounced : nil)\(who)\(Self.withoutMarkup(last.text))"
+                "\(hasBounced ? bounced : nil)\(who)\(last.text)"
             } else {
                 "\(who)\(record.preview)"
             }
@@ -73,16 +73,6 @@ struct CaseRow {
     }
 
     private var isTurn: Bool { [.new, .escalated, .assigned, .open].contains(record.status) }
-
-    /// The words of a reply's first bytes, which may end inside a link's address.
-    private static func withoutMarkup(_ line: String) -> HTML {
-        let isCut = line.ranges(of: "](").last.map { !line[$0.upperBound...].contains(")") }
-        // The renderer escapes the text, so every angle bracket belongs to a tag.
-        let words = ReplyFormat.blocks(isCut == true ? line + ")" : line).utf8
-            .split(separator: UInt8(ascii: "<"))
-            .flatMap { $0.drop { $0 != UInt8(ascii: ">") }.dropFirst() }
-        return HTML(stringLiteral: String(decoding: words, as: UTF8.self))
-    }
 
     /// The facts that the list's script needs. Only a page knows the sort key; the event that
     /// brings a live row has it beside the row.

@@ -14,18 +14,34 @@ struct NoteMentions {
         return entry.interaction.filter { $0.name == key }.map(\.value)
     }
 
-    /// The note's text with its mentions highlighted. Nil if it has none.
+    /// The note's text, or its HTML if it has any, with its mentions highlighted. Nil if it has none.
     var text: HTML? {
         let mentioned = people(Interaction.mentioned)
         guard !mentioned.isEmpty else { return nil }
-        let scalars = entry.text.unicodeScalars
+        guard !entry.html.isEmpty else {
+            return marking(mentioned, in: entry.text, MessageBody.blocks)
+        }
+        // The renderer has escaped the text, so each `<` begins a tag, and the next `>` ends it.
+        let pieces = entry.html.utf8.split(separator: UInt8(ascii: "<")).map { piece -> HTML in
+            let end =
+                piece.firstIndex(of: UInt8(ascii: ">")).map(piece.index(after:)) ?? piece.endIndex
+            let tag = HTML(stringLiteral: "<" + String(decoding: piece[..<end], as: UTF8.self))
+            let words = String(decoding: piece[end...], as: UTF8.self)
+            let marked = marking(mentioned, in: words) { HTML(stringLiteral: $0) }
+            return "\(tag)\(marked)"
+        }
+        return "\(pieces)"
+    }
+
+    private func marking(_ mentioned: [String], in text: String, _ html: (String) -> HTML) -> HTML {
+        let scalars = text.unicodeScalars
         var (parts, start) = ([HTML](), scalars.startIndex)
-        for match in MentionText.matches(in: entry.text) {
+        for match in MentionText.matches(in: text) {
             guard
                 let person = [match.name, match.name.lowercased()].first(where: mentioned.contains)
             else { continue }
             guard match.range.lowerBound >= start else { continue }
-            parts.append(MessageBody.blocks(of: String(scalars[start..<match.range.lowerBound])))
+            parts.append(html(String(scalars[start..<match.range.lowerBound])))
             parts.append(#"<mark class="mention" translate="no">@\#(name(person))</mark>"#)
             start = match.range.upperBound
             // In "@Eva Lind" the mention is "@Eva", and its mark has the surname already.
@@ -36,7 +52,7 @@ struct NoteMentions {
                 start = after.startIndex
             }
         }
-        parts.append(MessageBody.blocks(of: String(scalars[start...])))
+        parts.append(html(String(scalars[start...])))
         return "\(parts)"
     }
 

@@ -158,7 +158,7 @@ struct MergePage {
         }
         return messages.sorted { $0.entry.atMs < $1.entry.atMs }.suffix(Self.previewMax).map {
             """
-            <li>\(Frame.time($0.entry.atMs))<span class="cut"><b>\($0.author)</b> \($0.entry.unverifiedMark(t)) \(String($0.entry.text.prefix(Self.previewCharactersMax)))</span>\
+            <li>\(Frame.time($0.entry.atMs))<span class="cut"><b>\($0.author)</b> \($0.entry.unverifiedMark(t)) \(String($0.entry.shownText.prefix(Self.previewCharactersMax)))</span>\
             <small class="cut">\($0.title)</small></li>
             """
         }

@@ -74,8 +74,8 @@ struct RedactPage: Component {
         )
         let remark: HTML? = entry.staffOnly ? "<small>\(t("Only staff see it."))</small>" : nil
         let excerpt =
-            String(entry.text.prefix(Self.excerptCharactersMax))
-            + (entry.text.dropFirst(Self.excerptCharactersMax).isEmpty ? "" : "…")
+            String(entry.shownText.prefix(Self.excerptCharactersMax))
+            + (entry.shownText.dropFirst(Self.excerptCharactersMax).isEmpty ? "" : "…")
         let message: HTML = """
             <label>\(radio(entry, 0))<span><span class="row"><b>\(log.author(entry))</b>\(Frame.time(entry.atMs))\(remark)</span>\
             <span translate="no">\(excerpt)</span></span></label>

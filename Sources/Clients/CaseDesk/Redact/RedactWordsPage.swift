@@ -52,7 +52,7 @@ struct RedactWordsPage: Component {
         )
         let fields: HTML = "\(Frame.hidden("view", view.address))\(words)"
         let texts = entries.filter { !$0.text.isEmpty && !$0.isRedacted }.map { entry -> HTML in
-            #"<p dir="auto">\#(MessageBody.blocks(of: entry.text))</p>"#
+            #"<p dir="auto">\#(MessageBody.blocks(of: entry.shownText))</p>"#
         }
         // A plain form leaves no draft of the words in the browser's storage.
         let find = t("Find in this case")

@@ -1,4 +1,5 @@
 import CaseClient
+import CommonMark
 
 // Output formats for cases, entries and receipts.
 
@@ -62,13 +63,15 @@ extension Session {
         lines.add("closed", Times.text(record.closedAtMs))
         lines.add("archived", Times.text(record.archivedAtMs))
         for delivery in record.deliveries { lines.add("sending", delivery.text) }
-        if let draft = record.draft { lines.add("draft by \(draft.by)", draft.text) }
+        if let draft = record.draft {
+            lines.add("draft by \(draft.by)", Markdown(message: draft.text).plainText())
+        }
         if let reply = record.scheduledReply {
             let state = reply.isDraft ? ", now a draft: \(reply.holdReason.label)" : ""
             let then = reply.resolves ? ", resolves" : reply.keepOpen ? ", keeps open" : ""
             let time = Times.text(reply.sendAtMs)
             lines.add("scheduled reply", "\(time) by \(reply.author)\(then)\(state)")
-            lines.add("  text", reply.message?.text ?? "")
+            lines.add("  text", reply.message?.shownText ?? "")
             let files = reply.message?.attachments.map(\.fileName) ?? []
             lines.add("  attachments", files.joined(separator: ", "))
             for fact in reply.message?.interaction ?? [] where ["cc", "bcc"].contains(fact.name) {

@@ -34,7 +34,7 @@ extension CaseEntry {
         let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")
         let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
         var text = "\n\(Times.text(atMs))  \(sender)\(mark)\(fate)\n"
-        for line in self.text.split(separator: "\n", omittingEmptySubsequences: false) {
+        for line in shownText.split(separator: "\n", omittingEmptySubsequences: false) {
             text += line.isEmpty ? "\n" : "    \(line)\n"
         }
         if let offered = articles?.offered, !offered.isEmpty {
@@ -85,7 +85,7 @@ extension CaseEntry {
             parts.append(values.joined(separator: " → "))
             if otherNumber != .zero { parts.append(otherNumber.description) }
         }
-        if !text.isEmpty { parts.append(text) }
+        if !text.isEmpty { parts.append(shownText) }
         if !doubts.isEmpty { parts.append("[\(doubts.joined(separator: ", "))]") }
         for name in ["cc", "bcc"] {
             let addresses = interaction.filter { $0.name == name }.map(\.value)

@@ -278,6 +278,7 @@ extension CaseEntry: JSONConvertible {
             "staff_only": staffOnly,
             "is_unverified": isUnverified,
             "text": text,
+            "plain_text": plainText,
             "field": JSONValue.optional(field),
             "from": JSONValue.optional(from),
             "to": JSONValue.optional(to),

@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseModel
 import CaseStore
+import CommonMark
 import Mail
 import Primitives
 
@@ -31,8 +32,9 @@ extension CaseEntry {
                 hasRaw: entry.hasRaw
             )
         )
-        if entry.role.isStaff, html.isEmpty, [.comment, .note, .scheduledReply].contains(kind) {
-            html = ReplyFormat.html(text) ?? ""
+        if let markdown = entry.markdown, markdown.hasMarkup {
+            html = markdown.html(topHeading: 3, opensNewTab: true)
+            plainText = markdown.plainText()
         }
         // The store keeps no text, so that search finds none. A client that doesn't know the flag
         // must still show that something was there.

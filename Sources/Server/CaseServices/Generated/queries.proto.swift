@@ -1210,6 +1210,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         internal var answered: ForwardedMessage?
         internal var replies: [ForwardedMessage]
         internal var offered: [String]
+        internal var entry: UInt64
 
         internal init(
             record: CaseRecord,
@@ -1229,7 +1230,8 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             by: PrincipalID = PrincipalID(""),
             answered: ForwardedMessage? = nil,
             replies: [ForwardedMessage] = [],
-            offered: [String] = []
+            offered: [String] = [],
+            entry: UInt64 = 0
         ) {
             self.record = record
             self.text = text
@@ -1249,10 +1251,12 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.answered = answered
             self.replies = replies
             self.offered = offered
+            self.entry = entry
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.repeated(370, self.offered)
+            writer.plain(205, self.entry)
             writer.repeated(95, self.replies)
             writer.optional(56, self.answered)
             writer.plain(55, self.by)
@@ -1290,6 +1294,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             self.by = try reader.plain(55)
             self.answered = try reader.optional(56)
             self.replies = try reader.repeated(95)
+            self.entry = try reader.plain(205)
             self.offered = try reader.repeated(370)
         }
 
@@ -1312,6 +1317,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
             guard left.answered == right.answered else { return false }
             guard left.replies == right.replies else { return false }
             guard left.offered.hasSameBytes(as: right.offered) else { return false }
+            guard left.entry == right.entry else { return false }
             return true
         }
     }
@@ -1398,7 +1404,7 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         get { box.value.answered }
         _modify { Box.makeUnique(&box); yield &box.value.answered }
     }
-    /// The files of the chat replies that `text` gathers, by entry.
+    /// The chat replies that `text` gathers, each with its own text and files.
     package var replies: [ForwardedMessage] {
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }
@@ -1407,6 +1413,11 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
     package var offered: [String] {
         get { box.value.offered }
         _modify { Box.makeUnique(&box); yield &box.value.offered }
+    }
+    /// The number of the message's history entry.
+    package var entry: UInt64 {
+        get { box.value.entry }
+        _modify { Box.makeUnique(&box); yield &box.value.entry }
     }
 
     package init(
@@ -1427,9 +1438,10 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
         by: PrincipalID = PrincipalID(""),
         answered: ForwardedMessage? = nil,
         replies: [ForwardedMessage] = [],
-        offered: [String] = []
+        offered: [String] = [],
+        entry: UInt64 = 0
     ) {
-        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, isByAI: isByAI, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies, offered: offered))
+        box = Box(Fields(record: record, text: text, mail: mail, copy: copy, writtenTo: writtenTo, references: references, isAnswer: isAnswer, isAutomatic: isAutomatic, isByAI: isByAI, solves: solves, language: language, forwarded: forwarded, subject: subject, history: history, by: by, answered: answered, replies: replies, offered: offered, entry: entry))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

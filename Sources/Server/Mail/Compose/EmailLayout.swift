@@ -1,4 +1,4 @@
-import CaseModel
+import CommonMark
 import Foundation
 
 /// The body of one of our emails. The text part and the HTML part are made from the same blocks, so
@@ -31,10 +31,11 @@ package struct EmailLayout: Sendable {
 
     /// One paragraph or more. Blocks without content are left out.
     package enum Block: Sendable {
-        /// A text by staff, with the markup of `ReplyFormat`.
-        case text(String)
+        /// A text by staff, in Markdown. `images` has a name for each of the email's first files, and
+        /// an empty one for each that this text may not show.
+        case text(String, images: [String] = [])
         /// An article of the knowledge base. The link is the title in the HTML, and the line below
-        /// it in the text. `text` has no markup, and may be empty.
+        /// it in the text. `text` is Markdown, and may be empty.
         case article(title: String, url: String?, text: String)
         /// A text without markup, for sentences that hold a name.
         case plain(String)
@@ -65,6 +66,8 @@ package struct EmailLayout: Sendable {
     package var footer = ""
     /// The index, among the email's files, of the first file of a quoted message.
     package var firstQuotedFile = 0
+    /// Stands before a link that is only a path, such as `https://help.example`.
+    package var site = ""
 
     package init(company: String, languageCode: String, _ blocks: [Block]) {
         (self.company, self.languageCode, self.blocks) = (company, languageCode, blocks)
@@ -81,20 +84,25 @@ package struct EmailLayout: Sendable {
     // MARK: Text
 
     var text: String {
-        (blocks.map(Self.text) + [footerLines]).filter { !$0.isEmpty }.joined(separator: "\n\n")
+        (blocks.map(text(of:)) + [footerLines]).filter { !$0.isEmpty }.joined(separator: "\n\n")
             + "\n"
     }
 
-    private static func text(of block: Block) -> String {
+    private func text(of block: Block) -> String {
         switch block {
-        case .text(let text), .plain(let text), .heading(let text), .note(let text): text
+        case .text(let text, _): Markdown(message: text).plainText(site: site)
+        case .plain(let text), .heading(let text), .note(let text): text
         case .article(let title, let url, let text):
-            [title, url ?? "", text].filter { !$0.isEmpty }.joined(separator: "\n")
+            [title, url ?? "", Markdown(text).plainText(site: site)].filter { !$0.isEmpty }.joined(
+                separator: "\n"
+            )
         case .link(let link): "\(link.label):\n\(link.url)"
         case .buttons(let buttons), .rating(let buttons):
             buttons.map { "\($0.label):\n\($0.url)" }.joined(separator: "\n\n")
         case .quote(let quote):
-            (quote.heading + [""] + lines(of: quote.text).map { "> \($0)" }).joined(separator: "\n")
+            (quote.heading + [""] + Self.lines(of: quote.text).map { "> \($0)" }).joined(
+                separator: "\n"
+            )
         }
     }
 
@@ -124,13 +132,13 @@ package struct EmailLayout: Sendable {
     var html: (markup: String, pictures: Set<Int>) {
         var pictures: Set<Int> = []
         var body = isPersonal ? "" : header
-        for block in blocks where !Self.text(of: block).isEmpty {
+        for block in blocks where !text(of: block).isEmpty {
             body += html(of: block, &pictures)
         }
         body += htmlFooter
         let style = Self.column + (isPersonal ? "" : ";margin:0 auto")
         let markup = """
-            <!doctype html><html lang="\(ReplyFormat.escaped(languageCode.utf8))">\
+            <!doctype html><html lang="\(HTMLEscape.escaped(languageCode.utf8))">\
             <head>\(Self.head)</head><body style="margin:0"><div style="\(style)">
             \(body)</div></body></html>
 
@@ -180,11 +188,12 @@ package struct EmailLayout: Sendable {
 
     private func html(of block: Block, _ pictures: inout Set<Int>) -> String {
         switch block {
-        case .text(let text): return Self.div(ReplyFormat.blocks(text), "white-space:pre-wrap")
+        case .text(let text, let images):
+            return html(of: Markdown(message: text, images: images), &pictures)
         case .article(let title, let url, let text):
             let name = Self.lines(title)
-            let link = url.flatMap(ReplyFormat.linkAttributes).map { "<a\($0)>\(name)</a>" }
-            return Self.div(link ?? name, "font-weight:600") + Self.div(Self.lines(text))
+            let link = url.flatMap(HTMLEscape.linkAttributes).map { "<a\($0)>\(name)</a>" }
+            return Self.div(link ?? name, "font-weight:600") + html(of: Markdown(text), &pictures)
         case .plain(let text): return Self.div(Self.lines(text))
         case .heading(let text): return Self.div(Self.lines(text), "font-weight:600")
         case .note(let text): return Self.div(Self.lines(text), isSoft: true)
@@ -197,7 +206,9 @@ package struct EmailLayout: Sendable {
         case .rating(let choices): return Self.div(Self.html(ofRating: choices))
         case .quote(let quote):
             let content =
-                quote.html.isEmpty ? Self.lines(quote.text) : embedded(quote.html, &pictures)
+                quote.html.isEmpty
+                ? Self.lines(quote.text)
+                : Self.embedded(quote.html, from: firstQuotedFile, &pictures)
             let style = "margin:8px 0 0;padding:0 0 0 12px;border-left:2px \(Self.rule)"
             return Self.div(
                 Self.lines(quote.heading.joined(separator: "\n"))
@@ -224,15 +235,31 @@ package struct EmailLayout: Sendable {
             """
     }
 
+    /// The renderer has escaped every `<` of the text, so the searches match only real tags.
+    private func html(of markdown: Markdown, _ pictures: inout Set<Int>) -> String {
+        var html = markdown.html(site: site)
+        for (tag, style) in Self.textStyles {
+            html = html.replacingOccurrences(of: "<\(tag)", with: "<\(tag) style=\"\(style)\"")
+        }
+        return Self.div(Self.embedded(html, from: 0, &pictures), "white-space:pre-wrap")
+    }
+
+    private static let textStyles = [
+        ("blockquote", "margin:16px 0;padding:0 0 0 12px;border-left:2px \(rule)"),
+        ("pre", "padding:8px 12px;border-radius:6px;background:#8882;white-space:pre-wrap"),
+        ("img", "max-width:100%;height:auto;vertical-align:bottom"),
+        ("h2", "margin:16px 0 8px;font-size:19px"), ("h3", "margin:16px 0 8px;font-size:17px"),
+    ]
+
     /// Borders give a button its size, because Outlook ignores the padding of a link.
     private func html(of button: Button, isPrimary: Bool) -> String {
         let (ground, ink) = isPrimary ? (look.color, look.ink) : ("#e3e7ee", "#1f1e1c")
         return """
-            <a href="\(ReplyFormat.escaped(button.url.utf8))" style="display:inline-block;\
+            <a href="\(HTMLEscape.escaped(button.url.utf8))" style="display:inline-block;\
             margin:0 4px 8px 0;border:solid \(ground);border-width:10px 18px;border-radius:6px;\
             background:\(ground);box-shadow:0 0 0 1px #88888844;color:\(ink);font-weight:600;\
             text-decoration:none">\
-            \(ReplyFormat.escaped(button.label.utf8))</a>
+            \(HTMLEscape.escaped(button.label.utf8))</a>
             """
     }
 
@@ -248,12 +275,16 @@ package struct EmailLayout: Sendable {
     }
 
     private static func lines(_ text: String) -> String {
-        lines(of: text).map { ReplyFormat.escaped($0.utf8) }.joined(separator: "<br>")
+        lines(of: text).map { HTMLEscape.escaped($0.utf8) }.joined(separator: "<br>")
     }
 
     /// Turns the desk's form of sanitized HTML into that of an email. The searches match only real
     /// attributes, because the sanitizer has escaped every quotation mark in the text.
-    private func embedded(_ clean: String, _ pictures: inout Set<Int>) -> String {
+    private static func embedded(
+        _ clean: String,
+        from firstFile: Int,
+        _ pictures: inout Set<Int>
+    ) -> String {
         let pieces = clean.replacingOccurrences(of: " data-src=\"", with: " src=\"")
             .replacingOccurrences(of: "<details><summary>…</summary>", with: "<div>")
             .replacingOccurrences(of: "</details>", with: "</div>")
@@ -262,7 +293,7 @@ package struct EmailLayout: Sendable {
         var html = pieces[0]
         for piece in pieces.dropFirst() {
             let digits = piece.prefix(while: \.isNumber)
-            let index = firstQuotedFile + Int(UInt16(digits) ?? 0)
+            let index = firstFile + Int(UInt16(digits) ?? 0)
             pictures.insert(index)
             html += " src=\"cid:\(OutgoingMail.contentID(ofFile: index))"
             html += piece.dropFirst(digits.count)

@@ -93,7 +93,7 @@ package enum IntakeLimits {
     /// The maximum size of a name field in a chat or call record, in UTF-8 bytes.
     package static let recordNameBytesMax = 320
     /// The maximum size of a recording's or link's URL.
-    package static let urlBytesMax = ReplyFormat.urlBytesMax
+    package static let urlBytesMax = HTMLEscape.urlBytesMax
     /// The longest accepted call duration: one week.
     package static let callSecondsMax: Int64 = 604_800
 

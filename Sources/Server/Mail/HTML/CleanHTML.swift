@@ -162,7 +162,7 @@ final class CleanHTML {
         if link == nil { adjoining = [] }
         // The reader does not see control characters, because `escape` drops them.
         if byte >= 32 || byte == 9 || byte == 10 { link?.text.append(byte) }
-        ReplyFormat.escape(byte, into: &output)
+        HTMLEscape.escape(byte, into: &output)
     }
 
     /// Keeps the rules of a style sheet whose selector is a class, as Apple Mail and Google Docs write them.
@@ -199,7 +199,7 @@ final class CleanHTML {
         var written = ""
         if tag == "a" {
             let target = attributes["href"] ?? ""
-            guard let attributes = ReplyFormat.linkAttributes(target), link == nil else { return }
+            guard let attributes = HTMLEscape.linkAttributes(target), link == nil else { return }
             written = attributes
             (textStyle.color, textStyle.isUnderlined) = (nil, false)
         } else if tag == "div", name == "p" || name.hasPrefix("h") {
@@ -344,7 +344,7 @@ final class CleanHTML {
                 let host = LinkHost.warning(text: text, target: target)
             else { continue }
             adjoining = []
-            write(" <bdi data-host>[\(ReplyFormat.escaped(host.utf8))]</bdi>")
+            write(" <bdi data-host>[\(HTMLEscape.escaped(host.utf8))]</bdi>")
         }
     }
 
@@ -408,20 +408,20 @@ final class CleanHTML {
             let type = files[attachments[index].digest].flatMap(MailFile.viewableType)
             // A browser can't draw this file, so name it in its place.
             guard type?.hasPrefix("image/") == true else {
-                return write(ReplyFormat.escaped("[\(attachments[index].fileName)]".utf8))
+                return write(HTMLEscape.escaped("[\(attachments[index].fileName)]".utf8))
             }
             tagRange = "data-file=\"\(index)\""
             if !isFolded { isMarked = true }
         } else if Self.isURL(source, schemes: ["https://", "http://"]) {
-            tagRange = "data-src=\"\(ReplyFormat.escaped(source.utf8))\""
+            tagRange = "data-src=\"\(HTMLEscape.escaped(source.utf8))\""
         } else {
-            return write(ReplyFormat.escaped(description.utf8))
+            return write(HTMLEscape.escaped(description.utf8))
         }
         if !isFolded { isFormatted = true }
         let size = ["width", "height"].compactMap { name in
             Self.pixels(name, in: attributes).map { " \(name)=\"\($0)\"" }
         }
-        write("<img \(tagRange) alt=\"\(ReplyFormat.escaped(description.utf8))\"\(size.joined())>")
+        write("<img \(tagRange) alt=\"\(HTMLEscape.escaped(description.utf8))\"\(size.joined())>")
     }
 
     /// Returns a picture's width or height, from its style or else from its attribute.

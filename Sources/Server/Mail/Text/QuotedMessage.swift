@@ -15,7 +15,7 @@ package struct QuotedMessage: Sendable {
 }
 
 extension OutgoingMail {
-    static func contentID(ofFile index: Int) -> String { "file-\(index)@casecluster" }
+    package static func contentID(ofFile index: Int) -> String { "file-\(index)@casecluster" }
 
     /// The last line of a case's emails, which finds the case of a reply that quotes it.
     package static func tag(of id: CaseID, _ t: Language) -> String {

@@ -1,4 +1,5 @@
 import CommonMark
+import TestSupport
 import TestTraits
 import Testing
 
@@ -22,7 +23,7 @@ import Testing
             <h2>Restart it</h2><p>Hold <strong>Reset</strong> for <code>10 s</code>,<br>then see \
             <a href="/help/lights" \(rel)>the lights</a> or \
             <a href="https://example.com/a_b" \(rel)>https://example.com/a_b</a>.</p>\
-            <ol start="3"><li><p>Off</p></li><li><p>On</p><ul><li><p>Wait</p></li></ul></li></ol>\
+            <ol start="3"><li>Off</li><li>On<ul><li>Wait</li></ul></li></ol>\
             <blockquote><p>Write &lt;order number&gt; &amp; go. &lt;!-- staff only --&gt;</p></blockquote>
             """
         #expect(Markdown(Self.article).html() == expected)
@@ -39,7 +40,7 @@ import Testing
             4. On
                - Wait
 
-              Write <order number> & go. <!-- staff only -->
+            > Write <order number> & go. <!-- staff only -->
             """
         #expect(Markdown(Self.article).plainText(site: "https://help.example") == expected)
     }
@@ -73,19 +74,28 @@ import Testing
         )
     }
 
-    /// Unbounded, each of these would take hours or gigabytes, or overflow the stack.
-    @Test(
-        .timeLimit(.minutes(5)),
-        arguments: [
-            ">", "- ", "[", "*a **a ", "[a](<b", "<!--", "`a``", "[a]", "\u{301}", "http://",
-        ]
-    )
-    func hostileTextCostsLittle(piece: String) {
-        let reference = "[a]: https://x.example/\(String(repeating: "a", count: 2_000))\n\n"
-        let text = reference + String(repeating: piece, count: (128 << 10) / piece.utf8.count)
-        let parsed = Markdown(text)
-        for output in [parsed.html(), parsed.plainText(), parsed.excerpt()] {
-            #expect(output.utf8.count < 5 * text.utf8.count)
+    /// Unbounded, many of these would take minutes or gigabytes, or overflow the stack.
+    @Test(arguments: [
+        ">", "- ", "[", "![l", "*a **a ", "*t _t*_ ", "[a](<b", "[a](", "](<?", "](<!A ", "<!--",
+        "`a``", "[a]", "\u{301}", "http://", "_www.", ")", "a@b.c ", "~~a ", "|a\n|-\n",
+        "> > > > > > > > a\n\n",
+    ])
+    func costAndOutputGrowWithTheSize(piece: String) {
+        let start = "[a]: https://x.example/\(repeated("a", 1_000))\n\nhttp://a.b/"
+        func make(_ bytes: Int) -> String {
+            (piece.first == ">" || piece == "- " ? "" : start) + repeated(piece, bytes)
+        }
+        let grewLinearly = isLinear(bytes: 6_000, make) { text in
+            for parsed in [Markdown(text), Markdown(message: text)] {
+                #expect(parsed.html().utf8.count + parsed.plainText().utf8.count < 1 << 20)
+            }
+        }
+        #expect(grewLinearly)
+        let text = make(128 << 10)
+        for parsed in [Markdown(text), Markdown(message: text)] {
+            for output in [parsed.html(), parsed.plainText(), parsed.excerpt()] {
+                #expect(output.utf8.count < 5 * text.utf8.count)
+            }
         }
     }
 }

@@ -23,7 +23,7 @@ import Translations
             ($0.requester.name, $0.updatedAtMs) = ("Ann", 86_400_000)
             $0.lastMessage = .with {
                 ($0.from, $0.atMs) = ("eva", 1_000)
-                $0.text = "**Done** <i>. See [our terms](https://exam"
+                $0.text = "Done <i>. See our terms"
             }
         }
         func row() -> String {

@@ -126,7 +126,7 @@ import Testing
             "\nThis:\n[cid:a.png@01]\nAnn\n[Logo Description automatically generated]<https://a.example/>\n\n\(quote)"
         let html =
             "<p>This:<p><img src=cid:a.png@01><p>Ann<p><img src=cid:a.png@01 width=9><div>"
-            + ReplyFormat.escaped(quote.utf8).replacing("\n", with: "<br>")
+            + HTMLEscape.escaped(quote.utf8).replacing("\n", with: "<br>")
         let contact = try parse(
             multipart(
                 "related",

@@ -52,15 +52,6 @@ import Testing
         #expect(!WorkBudget.limiting(to: 20 * mail.count) { MailCards.masked(mail) }.isComplete)
     }
 
-    @Test(arguments: ["http://", "[a](", "**a", "[", "- \n"])
-    func replyFormatCostGrowsWithItsSize(unit: String) {
-        expectLinear(bytes: 500) {
-            repeated(unit, $0)
-        } _: {
-            _ = ReplyFormat.html($0)
-        }
-    }
-
     @Test func imapCostGrowsWithItsSize() {
         expectLinear(bytes: 100_000) {
             Array(repeated("* {1}\r\nx", $0).utf8)

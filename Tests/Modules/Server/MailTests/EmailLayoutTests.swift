@@ -24,7 +24,8 @@ import Testing
     @Test func bothPartsSayTheSameAndOnlyStaffsMarkupBecomesHTML() {
         #expect(
             layout.text == """
-                Change **the bulb**:
+                Change the bulb:
+
                 - off
                 - on
 
@@ -41,7 +42,7 @@ import Testing
                 """
         )
         let html = layout.html.markup
-        #expect(html.contains("<b>the bulb</b>") && html.contains("<li>off</li>"))
+        #expect(html.contains("<strong>the bulb</strong>") && html.contains("<li>off</li>"))
         #expect(html.contains("href=\"https://desk.example/case#\(Self.secret)\""))
         #expect(!html.contains("<script>") && !html.contains("<&>") && !html.contains("<ann@"))
     }

@@ -31,18 +31,4 @@ import Testing
         let parts = try html(body, subject: "Re: Lamp").split(separator: "<details>")
         #expect(parts.count == 2 && parts[0].contains("please") && parts[1].contains("Shall we"))
     }
-
-    @Test(
-        arguments: [
-            ("2 * 3 ** 4, #5, a_b_c, **** 1234 ****", nil),
-            ("[a](javascript:x)", nil),
-            (
-                "**<a>**\n- b\n3. c",
-                "<div><b>&#60;a&#62;</b></div><ul><li>b</li></ul><ol><li value=\"3\">c</li></ol>"
-            ),
-        ] as [(String, String?)]
-    )
-    func answersAreFormatted(text: String, expected: String?) {
-        #expect(ReplyFormat.html(text) == expected)
-    }
 }

@@ -43,18 +43,20 @@ function writeText(element, text) {
   });
 }
 
+// An address can't carry the token, so a file is fetched and gets a local one.
+async function localAddress(path, token) {
+  const response = await request(path, token);
+  if (!response.ok) throw new Error(response.status);
+  return URL.createObjectURL(await response.blob());
+}
+
 function drawFile(file, path, token) {
   const item = copyOf("file");
   item.querySelector("b").textContent = file.name;
   item.querySelector("small").textContent = file.bytes < 1e6 ? `${Math.ceil(file.bytes / 1e3)} kB` : `${(file.bytes / 1e6).toFixed(1)} MB`;
   item.disabled = !path;
-  // An address can't carry the token, so the file is fetched and gets a local one.
   let local;
-  const fetchFile = async () => {
-    const response = await request(path, token);
-    if (!response.ok) throw new Error(response.status);
-    return local = URL.createObjectURL(await response.blob());
-  };
+  const fetchFile = async () => local = await localAddress(path, token);
   item.onclick = async () => {
     try {
       Object.assign(document.createElement("a"), { href: local ?? await fetchFile(), download: file.name }).click();
@@ -102,7 +104,14 @@ function draw(line, token) {
   openLinksApart(bubble);
   // A line needs a text, so files without one are sent with their names.
   bubble.hidden = line.text === line.files.map(file => file.name).join(", ");
-  bubble.after(...line.files.map((file, index) => drawFile(file, token && `files/${line.number}/${index}`, token)));
+  bubble.after(...line.files.flatMap((file, index) => {
+    const path = token && `files/${line.number}/${index}`, images = bubble.querySelectorAll(`img[data-file="${index}"]`);
+    if (!images.length || !path) return drawFile(file, path, token);
+    // A picture that does not arrive can still be asked for as a file.
+    localAddress(path, token).then(src => images.forEach(image => Object.assign(image, { src, onclick: () => drawFile({ ...file, isPicture: false }, path, token).click() })),
+      () => bubble.after(drawFile(file, path, token)));
+    return [];
+  }));
   writeTime(item.querySelector("time"), line.at ?? line.order);
   return item;
 }

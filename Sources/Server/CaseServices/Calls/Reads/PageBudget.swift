@@ -32,7 +32,7 @@ extension CaseEntry {
     /// The estimated encoded size: the text fields plus a fixed allowance.
     var pageBytes: Int {
         var bytes = 256 + text.utf8.count + from.utf8.count + to.utf8.count + field.utf8.count
-        bytes += html.utf8.count
+        bytes += html.utf8.count + (plainText?.utf8.count ?? 0)
         for file in attachments {
             bytes += 64 + file.fileName.utf8.count + file.mediaType.utf8.count
         }

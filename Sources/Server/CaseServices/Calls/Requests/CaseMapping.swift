@@ -10,11 +10,13 @@ extension Case {
         waitsForCustomer = record.status == .pending && record.pendingReason == .requester
         chat?.isLive = record.isLiveChat
         isMerged = record.mergedInto != nil
+        if let shown = record.lastMessage?.shownText { lastMessage?.text = shown }
         guard forStaff else {
             queuedAtMs = 0
             return
         }
         if record.status == .deleted { dueAtMs = record.eraseAt?.rawValue ?? 0 }
+        title = record.shownTitle
         // Omit the CC recipients. Only the response to `Get` includes them.
         copies = []
         let merges =

@@ -60,6 +60,7 @@ extension CaseEntry {
     mutating func hideScheduledReply() {
         guard kind == .scheduledReply else { return }
         (text, html, attachments, interaction, articles) = ("", "", [], [], nil)
+        plainText = nil
     }
 
     private mutating func fill(_ event: CaseEvent) {

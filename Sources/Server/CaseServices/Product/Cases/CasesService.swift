@@ -47,6 +47,7 @@ struct CasesService: Sendable {
             let shard = context.shard(of: scope)
             try context.follow(shard, reply.context)
             let files = try context.files(request.files, of: actor, in: shard)
+            try CaseAction.create(new).requireImages(among: files, by: actor)
             context.runTriggers(on: new, keeping: request.chosenValues(by: actor)) { new, _ in
                 var command = context.command(actor, target: nil, action: .create(new))
                 (command.copies, command.files) = (copies, files)
@@ -144,6 +145,7 @@ struct CasesService: Sendable {
                 command.assignment = AssignmentFacts(owner: owner)
             }
             command.files = try context.files(request.files, of: actor, in: shard)
+            try action.requireImages(among: command.files, by: actor)
             if actor.isVisitor { try context.admitVisitors(&command) }
             guard actor.isVisitor, action.name == .comment else {
                 return finish(command, scope, shard, reply)

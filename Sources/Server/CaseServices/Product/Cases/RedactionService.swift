@@ -159,7 +159,7 @@ extension FindWords: ShardQuery {
         for entry in page where bytes < Self.bytesMax {
             answer.next = entry.number
             bytes += entry.event.freeTexts.reduce(0) { $0 + $1.text.utf8.count }
-            let found = finder.places(in: entry.event)
+            let found = finder.places(in: entry.event, by: entry.role)
             if found.texts.isEmpty {
                 // A raw message has more than its entry, such as the subject of a reply.
                 guard entry.hasRaw,

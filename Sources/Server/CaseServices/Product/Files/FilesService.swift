@@ -212,23 +212,35 @@ extension ServiceContext {
         in shard: GroupRoute<ShardMachine>
     ) async throws -> [MailFile] {
         var found: [MailFile] = []
-        for (index, file) in zip(UInt32(0)..., files) where !file.isRedacted {
-            var content: [UInt8] = []
-            content.reserveCapacity(Int(file.byteCount))
-            for chunk in 0..<UInt32(file.chunkCount) {
-                let request = GetFileRequest.with {
-                    ($0.number, $0.index, $0.chunk) = (entry, index, chunk)
-                }
-                let query = GetFile(
-                    caller: Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor),
-                    id: id,
-                    request: request
-                )
-                content += try await self.query(query, of: shard).content
-            }
-            found.append(MailFile(name: file.fileName, content: content))
+        for (index, file) in files.enumerated() where !file.isRedacted {
+            let bytes = try await content(of: file, at: index, of: id, entry: entry, in: shard)
+            found.append(MailFile(name: file.fileName, content: bytes))
         }
         return found
+    }
+
+    /// Reads the full content of the file at `index` of a history entry.
+    func content(
+        of file: Attachment,
+        at index: Int,
+        of id: CaseID,
+        entry: UInt64,
+        in shard: GroupRoute<ShardMachine>
+    ) async throws -> [UInt8] {
+        var content: [UInt8] = []
+        content.reserveCapacity(Int(file.byteCount))
+        for chunk in 0..<UInt32(file.chunkCount) {
+            let request = GetFileRequest.with {
+                ($0.number, $0.index, $0.chunk) = (entry, UInt32(index), chunk)
+            }
+            let query = GetFile(
+                caller: Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor),
+                id: id,
+                request: request
+            )
+            content += try await self.query(query, of: shard).content
+        }
+        return content
     }
 }
 

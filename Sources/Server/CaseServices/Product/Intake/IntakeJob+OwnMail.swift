@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CommonMark
 import Mail
 import Primitives
 
@@ -77,8 +78,8 @@ extension IntakeJob {
             Array(text.utf8.lazy.filter { $0 > 32 }.prefix(Self.echoLettersMax))
         }
         // An echo has our tag unquoted, and a reply has it quoted or not at all.
-        return !start(outbound.text).isEmpty
-            && start(contact.fullText).starts(with: start(outbound.text))
+        let own = start(Markdown(message: outbound.text).plainText())
+        return !own.isEmpty && start(contact.fullText).starts(with: own)
             && contact.fullText.contains("\n[Case \(outbound.record.id)]")
     }
 }

@@ -2,7 +2,6 @@ import CaseAPI
 import CaseDirectory
 import CaseLabels
 import CaseModel
-import CommonMark
 import Mail
 import Primitives
 import Translations
@@ -89,6 +88,7 @@ struct EmailComposer {
         // subject changes.
         layout.footer = OutgoingMail.tag(of: record.id, t)
         layout.reference = t("Case \(record.number.description)")
+        layout.site = settings.deskAddress
         layout.firstQuotedFile = mail.attachments.count { !$0.isRedacted }
         email.setBody(layout)
         return email
@@ -136,7 +136,18 @@ struct EmailComposer {
             ? usual.text(t) : message.text
     }
 
-    private var words: [EmailLayout.Block] { [.text(text)] + offer + [.text(signature)] }
+    private var words: [EmailLayout.Block] { messages + offer + [.text(signature)] }
+
+    /// The reply, or the unseen replies of a chat. Each shows only its own files as images.
+    private var messages: [EmailLayout.Block] {
+        let own = ForwardedMessage(text: text, files: message.mail.attachments)
+        var earlier: [String] = []
+        return (message.replies.isEmpty ? [own] : message.replies).map { part in
+            let names = part.files.filter { !$0.isRedacted }.imageNames
+            defer { earlier += names.map { _ in "" } }
+            return .text(part.text, images: earlier + names)
+        }
+    }
 
     /// The articles that an acknowledgement offers, as they are now, and the button that closes the
     /// case. Without a help center to link to, an article is sent whole.
@@ -149,7 +160,7 @@ struct EmailComposer {
         ]
         for article in articles {
             let url = HelpLink.url(of: article.name, at: site)
-            let text = url == nil ? Markdown(article.text).plainText() : ""
+            let text = url == nil ? article.text : ""
             blocks.append(.article(title: article.title, url: url, text: text))
         }
         guard !link.isEmpty else { return blocks }

@@ -1,6 +1,8 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import Foundation
+import Mail
 import Primitives
 import RPC
 import RPCServer
@@ -14,6 +16,8 @@ struct EmailPreviews: Sendable {
         "centre-name", "brand-color", "website", "sender-name", "signature", "language",
         "satisfaction-question",
     ]
+    /// Further pictures are only their descriptions, so that the preview fits into one response.
+    private static let pictureBytesMax = 2 << 20
     private static let exampleSite = "https://help.example.com"
 
     let cases: CasesService
@@ -52,13 +56,46 @@ struct EmailPreviews: Sendable {
         if !site.isEmpty, message.isForCustomer, hasAccess {
             composer.link = "\(site)/case#preview"
         }
-        let email = composer.email.withoutLinkSecrets()
+        var email = composer.email.withoutLinkSecrets()
+        if !isSample { try await embedPictures(of: message, in: &email) }
         return .with {
             ($0.fromName, $0.fromAddress) = (email.sender.name, email.sender.address)
             ($0.toName, $0.toAddress) = (email.recipient.name, email.recipient.address)
             ($0.subject, $0.text, $0.html) = (email.subject, email.text, email.html ?? "")
             $0.attachments = message.mail.attachments + (message.forwarded?.files ?? [])
         }
+    }
+
+    /// Puts the email's pictures into its HTML, because a preview has no other parts.
+    private func embedPictures(
+        of message: OutboundMessage,
+        in email: inout OutgoingMail
+    ) async throws {
+        let id = message.record.id
+        guard !email.pictures.isEmpty, var html = email.html, let shard = context.shard(of: id)
+        else { return }
+        var (position, bytes) = (0, 0)
+        for part in message.parts {
+            for (index, file) in part.files.enumerated() where !file.isRedacted {
+                defer { position += 1 }
+                let source = "src=\"cid:\(OutgoingMail.contentID(ofFile: position))\""
+                let size = Int(file.byteCount) * (html.components(separatedBy: source).count - 1)
+                guard size > 0, file.isPicture, bytes + size <= Self.pictureBytesMax else {
+                    continue
+                }
+                bytes += size
+                let content = try await context.content(
+                    of: file,
+                    at: index,
+                    of: id,
+                    entry: part.entry,
+                    in: shard
+                )
+                let address = "data:\(file.mediaType);base64,\(Data(content).base64EncodedString())"
+                html = html.replacingOccurrences(of: source, with: "src=\"\(address)\"")
+            }
+        }
+        email.html = html
     }
 
     private static func settings(

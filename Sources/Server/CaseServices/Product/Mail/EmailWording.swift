@@ -109,8 +109,18 @@ struct EmailNames {
     }
 
     /// Fills a signature in. Without an agent the company signs, and only once: every other line
-    /// stays. `team` signs if the company has no name either.
+    /// stays. `team` signs if the company has no name either. The template and the result are
+    /// Markdown, to which a name adds no markup.
     func signature(_ template: String, team: String) -> String {
+        let names = EmailNames(
+            agent: agent.escapedAsMarkdown,
+            company: company.escapedAsMarkdown,
+            queue: queue.escapedAsMarkdown
+        )
+        return names.signing(template, team: team)
+    }
+
+    private func signing(_ template: String, team: String) -> String {
         guard agent.isEmpty, template.contains("{agent}") else { return filling(template) }
         let signer = company.isEmpty ? team : company
         let names = EmailNames(

@@ -228,8 +228,7 @@ final class MailSender: ShardListener, MailTransport {
             context.nodeProblems.noteSending(.unavailable(reason), to: "", through: nil)
             return Self.closed(reason)
         }
-        let own = ForwardedMessage(entry: delivery.entry, files: outbound.mail.attachments)
-        let parts = [own] + outbound.replies + [outbound.forwarded].compactMap(\.self)
+        let parts = outbound.parts
         let bytes = parts.flatMap(\.files).reduce(0) { $0 + $1.byteCount }
         let others = fileBytesInFlight.add(bytes, ordering: .relaxed).oldValue
         defer { fileBytesInFlight.subtract(bytes, ordering: .relaxed) }

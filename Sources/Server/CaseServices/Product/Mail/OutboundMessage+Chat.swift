@@ -16,20 +16,23 @@ extension ReadOutboundMessage {
     ) throws {
         let replies = try replies(after: after, shard)
         guard let last = replies.last else { return }
-        var (texts, fileBytes): ([String], UInt64) = ([], 0)
+        var fileBytes: UInt64 = 0
         for reply in replies {
             let files = reply.event.interaction?.attachments ?? []
             let bytes = files.reduce(0) { $0 + $1.byteCount }
-            texts.append(reply.event.message)
+            var part = ForwardedMessage(entry: reply.number, text: reply.event.message)
             if fileBytes + bytes <= CaseLimits.fileBytesMax {
                 fileBytes += bytes
-                outbound.replies.append(ForwardedMessage(entry: reply.number, files: files))
+                part.files = files
             } else {
                 // Mail servers refuse a larger email. The files are on the case's page.
-                texts += files.map { "[\($0.fileName)]" }
+                part.text += files.map { "\n\n[\($0.fileName.escapedAsMarkdown)]" }.joined()
             }
+            outbound.replies.append(part)
         }
-        outbound.text = texts.filter { !$0.isEmpty }.joined(separator: "\n\n")
+        outbound.text = outbound.replies.map(\.text).filter { !$0.isEmpty }.joined(
+            separator: "\n\n"
+        )
         outbound.by = last.by
         outbound.isAutomatic = !replies.contains { $0.role.isPerson }
         outbound.solves = outbound.record.status == .resolved

@@ -1,5 +1,6 @@
 import CaseModel
 import CaseStore
+import CommonMark
 import Foundation
 import Primitives
 
@@ -26,7 +27,7 @@ extension ForwardedMessage {
         let times = [mail?.sentAt, mail?.arrivedAt].compactMap { $0 }
         self.init(
             entry: entry.number,
-            text: entry.event.message,
+            text: entry.markdown?.plainText() ?? entry.event.message,
             from: name.isEmpty || address.isEmpty ? name + address : "\(name) <\(address)>",
             by: entry.by,
             at: times.first { $0 > .zero } ?? entry.at
@@ -54,6 +55,7 @@ extension ReadOutboundMessage {
         var message = ForwardedMessage(found, of: record)
         message.files = found.event.interaction?.attachments ?? []
         message.html = found.event.interaction?.html ?? ""
+        if let markdown = found.markdown, markdown.hasMarkup { message.html = markdown.html() }
         // The HTML names pictures by position, and the email leaves redacted files out.
         if message.files.contains(where: \.isRedacted) { message.html = "" }
         // The text of a reply omits the quoted history. The HTML must not tell a third party more.

@@ -11,6 +11,12 @@ extension OutboundMessage {
         return copy <= mail.allCopies.count ? mail.allCopies[Int(copy) - 1] : ""
     }
 
+    /// The messages whose files the email carries, in the order of those files.
+    var parts: [ForwardedMessage] {
+        let own = ForwardedMessage(entry: entry, files: mail.attachments)
+        return [own] + replies + (forwarded.map { [$0] } ?? [])
+    }
+
     /// False for a forward, and for an email that was still waiting when the customer was changed.
     var isForCustomer: Bool { forwarded == nil && mail.sentTo == record.mailAddress }
 }
@@ -69,6 +75,7 @@ extension ReadOutboundMessage: ShardQuery {
             subject: try subject(of: record, shard),
             by: found.by
         )
+        outbound.entry = entry
         // A stranger may have chosen the name as well as the address, which alone gets verified.
         let first = try shard.entries(of: id, limit: 1, includeStaff: false).first
         if record.isUnverified || first?.event.isUnverified == true {

@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import CommonMark
 import Primitives
 import RPC
 import RPCServer
@@ -82,7 +83,8 @@ extension SystemState {
     /// The list ends one past the limit, which makes the shard refuse the note.
     func people(namedIn note: String, by author: PrincipalID) -> [Actor] {
         var people: [Actor] = []
-        for match in MentionText.matches(in: note) {
+        guard note.utf8.contains(UInt8(ascii: "@")) else { return people }
+        for match in MentionText.matches(in: Markdown(message: note).plainText()) {
             guard
                 let person = principal(PrincipalID(match.name))
                     ?? principal(PrincipalID(match.name.lowercased())),

@@ -48,7 +48,7 @@ extension ReadNotifications: ShardQuery {
             StaffNotification(
                 recipient: id,
                 caseID: record.id,
-                title: record.title,
+                title: record.shownTitle,
                 reason: $0.reason,
                 at: $0.at,
                 isUnverified: record.isUnverified,

@@ -92,7 +92,9 @@ extension ReadHits: ShardQuery {
         // If the match is the sender's address, the message's beginning tells more than it does.
         if runs.map(\.text).joined() == passage.author {
             passage.author = ""
-            if !entry.text.isEmpty { passage.text += Passages.beginning(of: ": " + entry.text) }
+            if !entry.text.isEmpty {
+                passage.text += Passages.beginning(of: ": " + entry.shownText)
+            }
         }
         return passage
     }

@@ -63,6 +63,14 @@ import Testing
         #expect(CardNumbers.masked(text) == text)
     }
 
+    @Test(arguments: [
+        ("_4111 1111 1111 1111_.", "_XXXX XXXX XXXX 1111_."),
+        ("4111 **1111** `1111` 1111", "XXXX **XXXX** `XXXX` 1111"),
+    ])
+    func markdownHidesNoCard(text: String, masked: String) {
+        #expect(CardNumbers.masked(text) == masked)
+    }
+
     @Test func tagsAndReferencesHideNoCard() {
         let other = "<p class=\"card\">4111111111111111</p>4111 1111<br>1111 1111<br>"
         let html = other + "41<b>11</b>&nbsp;1111&#32;1111\n1111"

@@ -6,9 +6,13 @@ import TestTraits
 import Testing
 
 @Suite(.short) struct WordFinderTests {
-    private func masked(_ words: String, in event: CaseEvent) throws -> [String] {
+    private func masked(
+        _ words: String,
+        in event: CaseEvent,
+        by role: Role = .requester
+    ) throws -> [String] {
         var texts = event.freeTexts.map { Array($0.text.utf8) }
-        for part in try #require(WordFinder([words])).places(in: event).texts {
+        for part in try #require(WordFinder([words])).places(in: event, by: role).texts {
             for index in stride(from: 0, to: part.bounds.count, by: 2) {
                 for position in part.bounds[index]..<part.bounds[index + 1] {
                     texts[Int(part.text)][Int(position)] = UInt8(ascii: "X")
@@ -16,6 +20,16 @@ import Testing
             }
         }
         return texts.filter { !$0.isEmpty }.map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    @Test(arguments: [
+        ("p*w_1", #"is p\*w\_1!"#, "is XXXXXXX!"), ("my word", "my **word**", "XX **XXXX**"),
+        ("a page here", "a [page](https://x.se/(1)) here", "X [XXXX](https://x.se/(1)) XXXX"),
+        ("secret", "[a](https://x.se/secret)", "[a](https://x.se/XXXXXX)"),
+        ("2*3 a_b", "2*3 _a_b_", "XXX _XXX_"), ("bold", "**&#98;old**", "**XXXXXXXX**"),
+    ])
+    func staffsWordsAreFoundAsTheyAreShown(words: String, text: String, result: String) throws {
+        #expect(try masked(words, in: .drafted(text: text), by: .agent) == [result])
     }
 
     @Test(arguments: [

@@ -40,14 +40,16 @@ extension MailTests {
             #expect(mails[0].fullText.contains("Regards,\nTallvik Fibre\n\nView your case"))
             #expect(!scene.relay.mails[0].contains("The lamp"), "the sender may be forged")
             let sent = mails[1].fullText
-            #expect(sent.hasPrefix("Change **the bulb**.\n\nRegards,\nSanna\nTallvik Fibre\n"))
+            #expect(sent.hasPrefix("Change the bulb.\n\nRegards,\nSanna\nTallvik Fibre\n"))
             #expect(sent.contains("Rolf <rolf@kund.example> wrote:\n\n> \(Self.english)"))
             #expect(!scene.relay.mails[1].contains("cross"))
 
             let shown = try await preview(scene, id)
             #expect(shown.fromName == "Sanna at Tallvik Fibre" && shown.subject == "Re: Lampan")
             #expect(shown.text == sent.replacing(/ccl_\S+/, with: "preview") + "\n")
-            #expect(shown.html.contains("<b>the bulb</b>") && !shown.html.contains("ccl_"))
+            #expect(
+                shown.html.contains("<strong>the bulb</strong>") && !shown.html.contains("ccl_")
+            )
             for (name, role) in [("kim", Role.requester), ("outsider", .agent)] {
                 let token = try await scene.node.add(name, role)
                 await #expect(throws: Refused.self) {

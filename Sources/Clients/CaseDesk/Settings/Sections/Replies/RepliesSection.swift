@@ -1,6 +1,7 @@
 import CaseClient
 import CaseDirectory
 import CaseLabels
+import CommonMark
 import Translations
 import WebPages
 
@@ -38,10 +39,10 @@ struct SavedReplyPages: EntryPages {
         table(
             [t("Name"), t("Text"), t("Steps")],
             replies.map { reply in
-                let cut = reply.text.count > Self.excerptLength ? "…" : ""
+                let excerpt = Markdown(message: reply.text).excerpt(count: Self.excerptLength)
                 return [
                     link(reply.name, .replies, reply.name),
-                    SettingsPage.name(reply.text.prefix(Self.excerptLength) + cut),
+                    SettingsPage.name(excerpt),
                     "\(String(items: reply.steps.all.map { t.label(of: $0, among: queues) }))",
                 ]
             },

@@ -210,10 +210,10 @@ extension Prompt.Message {
     fileprivate init?(_ entry: CaseEntry) {
         guard !entry.text.isEmpty, !entry.isRedacted else { return nil }
         switch entry.kind {
-        case .note, .interaction, .status: self.init(.note, entry.text)
+        case .note, .interaction, .status: self.init(.note, entry.shownText)
         case .comment where entry.field == "third-party": self.init(.other, entry.text)
         case .created where entry.role?.isStaff == true, .comment where entry.role?.isStaff == true:
-            self.init(entry.staffOnly ? .note : .agent, entry.text)
+            self.init(entry.staffOnly ? .note : .agent, entry.shownText)
         case _ where entry.isCustomersMessage: self.init(.customer, entry.text)
         default: return nil
         }

@@ -1,0 +1,210 @@
+import CCmark
+import Synchronization
+
+/// Runs cmark-gfm, and turns its tree into tokens.
+struct TokenReader {
+    private typealias Node = OpaquePointer?
+
+    /// Lists and quotations that are nested deeper lose their indentation.
+    private static let depthMax = 8
+    /// Further elements are only their text, because one byte of markup can cost 25 of HTML.
+    private static let elementsMax = 10_000
+    /// The limit of all link addresses together. One reference can be used thousands of times.
+    private static let linkBytesMax = 256 << 10
+
+    /// Registering is not thread-safe, so it happens once.
+    private static let registration: Void = cmark_gfm_core_extensions_ensure_registered()
+    /// While cmark-gfm parses inline markup, it keeps the extensions' characters in a global table.
+    private static let finishing = Mutex(())
+
+    private let isMessage: Bool
+    private let lines: [ArraySlice<UInt8>]
+    private var tokens: [Markdown.Token] = []
+    /// The token that ends each open node, if it has one.
+    private var ends: [Markdown.Token?] = []
+    /// The number of the last item in each open list, as written and as shown.
+    private var numbers: [(written: Int, shown: Int)] = []
+    private var (depth, elements, linkBytes, isInLink) = (0, 0, 0, false)
+
+    private init(_ source: [UInt8], isMessage: Bool) {
+        self.isMessage = isMessage
+        lines = source.split(separator: 10, omittingEmptySubsequences: false)
+    }
+
+    static func tokens(of source: [UInt8], isMessage: Bool) -> [Markdown.Token] {
+        registration
+        let parser = cmark_parser_new(CMARK_OPT_STRIKETHROUGH_DOUBLE_TILDE)
+        defer { cmark_parser_free(parser) }
+        for name in ["autolink", "strikethrough"] {
+            cmark_parser_attach_syntax_extension(parser, cmark_find_syntax_extension(name))
+        }
+        source.withUnsafeBytes {
+            cmark_parser_feed(parser, $0.bindMemory(to: CChar.self).baseAddress, $0.count)
+        }
+        var document: Node = nil
+        finishing.withLock { _ in document = cmark_parser_finish(parser) }
+        defer { cmark_node_free(document) }
+        let walk = cmark_iter_new(document)
+        defer { cmark_iter_free(walk) }
+        var reader = TokenReader(source, isMessage: isMessage)
+        while case let event = cmark_iter_next(walk), event != CMARK_EVENT_DONE {
+            let node = cmark_iter_get_node(walk)
+            if event == CMARK_EVENT_EXIT {
+                reader.leave(node)
+            } else if reader.appendWhole(node) {
+                if cmark_node_first_child(node) != nil || isLink(node) {
+                    cmark_iter_reset(walk, node, CMARK_EVENT_EXIT)
+                }
+            } else {
+                reader.enter(node)
+            }
+        }
+        return reader.tokens
+    }
+
+    private static func isLink(_ node: Node) -> Bool {
+        [CMARK_NODE_LINK, CMARK_NODE_IMAGE].contains(cmark_node_get_type(node))
+    }
+
+    /// Returns false if the node's children must be read one by one.
+    private mutating func appendWhole(_ node: Node) -> Bool {
+        var text: String { ParserInput.restored(cmark_node_get_literal(node)) }
+        switch cmark_node_get_type(node) {
+        case CMARK_NODE_TEXT, CMARK_NODE_HTML_INLINE, CMARK_NODE_HTML_BLOCK:
+            tokens.append(.text(text))
+        case CMARK_NODE_CODE: tokens.append(.code(text))
+        case CMARK_NODE_CODE_BLOCK:
+            // One word after the fence names a language. More are the author's text.
+            let info = ParserInput.restored(cmark_node_get_fence_info(node))
+            let isText = isMessage && (info.utf8.contains(32) || text.isEmpty && !info.isEmpty)
+            tokens.append(.codeBlock(isText ? info + "\n" + text : text))
+        case CMARK_NODE_SOFTBREAK, CMARK_NODE_LINEBREAK: tokens.append(.lineBreak)
+        case CMARK_NODE_THEMATIC_BREAK: tokens.append(.rule)
+        case CMARK_NODE_LINK: return appendBareAddress(node)
+        case CMARK_NODE_IMAGE:
+            let address = ParserInput.restored(cmark_node_get_url(node))
+            guard let name = Links.fileName(in: address) else { return false }
+            let description = Self.words(in: node)
+            elements += 1
+            tokens.append(
+                elements <= Self.elementsMax
+                    ? .image(name: name, description: description)
+                    : .text(Markdown.placeholder(name, description))
+            )
+        default: return false
+        }
+        return true
+    }
+
+    /// The parser leaves escapes in a bare address, and programs write `\_` there.
+    private mutating func appendBareAddress(_ node: Node) -> Bool {
+        let child = cmark_node_first_child(node)
+        guard cmark_node_get_type(child) == CMARK_NODE_TEXT, cmark_node_next(child) == nil
+        else { return false }
+        let text = ParserInput.restored(cmark_node_get_literal(child))
+        let address = ParserInput.restored(cmark_node_get_url(node))
+        guard ["", "http://", "mailto:"].contains(where: { $0 + text == address }),
+            text.utf8.contains(where: { $0 == 58 || $0 == 64 }) || text != address
+        else { return false }
+        func unescaped(_ text: String) -> String {
+            text.utf8.contains(92) ? text.replacing("\\_", with: "_") : text
+        }
+        if let link = link(to: unescaped(address)) {
+            tokens += [.open(link), .text(unescaped(text)), .close(link)]
+        } else {
+            tokens.append(.text(text))
+        }
+        return true
+    }
+
+    private static func words(in node: Node) -> String {
+        let walk = cmark_iter_new(node)
+        defer { cmark_iter_free(walk) }
+        var words = ""
+        while cmark_iter_next(walk) != CMARK_EVENT_DONE {
+            words += ParserInput.restored(cmark_node_get_literal(cmark_iter_get_node(walk)))
+        }
+        return words
+    }
+
+    private mutating func link(to address: String) -> Markdown.Element? {
+        guard !isInLink, elements < Self.elementsMax, linkBytes < Self.linkBytesMax,
+            let safe = Links.safe(address)
+        else { return nil }
+        (elements, linkBytes) = (elements + 1, linkBytes + safe.utf8.count)
+        return .link(safe)
+    }
+
+    private mutating func enter(_ node: Node) {
+        let type = cmark_node_get_type(node)
+        guard !Self.isLink(node) else { return enterLink(node) }
+        let nests = type == CMARK_NODE_LIST || type == CMARK_NODE_BLOCK_QUOTE
+        if nests { depth += 1 }
+        let element = element(of: node)
+        let isTooDeep = depth > Self.depthMax && (nests || type == CMARK_NODE_ITEM)
+        guard let element, !isTooDeep, elements < Self.elementsMax else {
+            let isBlock = type == CMARK_NODE_PARAGRAPH || type == CMARK_NODE_HEADING
+            return ends.append(isBlock ? .lineBreak : nil)
+        }
+        elements += 1
+        tokens.append(.open(element))
+        ends.append(.close(element))
+    }
+
+    private mutating func enterLink(_ node: Node) {
+        let address = ParserInput.restored(cmark_node_get_url(node))
+        if let link = link(to: address) {
+            isInLink = true
+            tokens.append(.open(link))
+            return ends.append(.close(link))
+        }
+        guard isMessage else { return ends.append(nil) }
+        // The author of `rows[0](x)` meant no link.
+        let title = ParserInput.restored(cmark_node_get_title(node))
+        tokens.append(.text(cmark_node_get_type(node) == CMARK_NODE_IMAGE ? "![" : "["))
+        ends.append(.text(title.isEmpty ? "](\(address))" : "](\(address) \"\(title)\")"))
+    }
+
+    private mutating func leave(_ node: Node) {
+        let type = cmark_node_get_type(node)
+        if type == CMARK_NODE_LIST { numbers.removeLast() }
+        if type == CMARK_NODE_LIST || type == CMARK_NODE_BLOCK_QUOTE { depth -= 1 }
+        guard let end = ends.removeLast() else { return }
+        if case .close(.link) = end { isInLink = false }
+        tokens.append(end)
+    }
+
+    private mutating func element(of node: Node) -> Markdown.Element? {
+        switch cmark_node_get_type(node) {
+        case CMARK_NODE_PARAGRAPH: return .paragraph
+        case CMARK_NODE_BLOCK_QUOTE: return .quotation
+        case CMARK_NODE_ITEM: return .item(number: unusualNumber(of: node))
+        case CMARK_NODE_EMPH: return .emphasis
+        case CMARK_NODE_STRONG: return .strong
+        case CMARK_NODE_HEADING: return .heading(level: Int(cmark_node_get_heading_level(node)))
+        case CMARK_NODE_LIST:
+            let start = Int(cmark_node_get_list_start(node))
+            numbers.append((start, start - 1))
+            return .list(
+                start: cmark_node_get_list_type(node) == CMARK_ORDERED_LIST ? start : nil,
+                isTight: cmark_node_get_list_tight(node) != 0
+            )
+        default:
+            let isStruck = String(cString: cmark_node_get_type_string(node)) == "strikethrough"
+            return isStruck ? .strikethrough : nil
+        }
+    }
+
+    /// Markdown numbers items by itself, which would change the answers to questions 2 and 5 into
+    /// those to 2 and 3. A list that repeats one number does ask for that.
+    private mutating func unusualNumber(of item: Node) -> Int? {
+        let line = lines.dropFirst(max(0, Int(cmark_node_get_start_line(item)) - 1)).first ?? []
+        let digits = line.dropFirst(max(0, Int(cmark_node_get_start_column(item)) - 1))
+            .prefix(while: \.isDigit)
+        guard let written = Int(String(decoding: digits, as: UTF8.self)), let last = numbers.last
+        else { return nil }
+        let shown = isMessage && written != last.written ? written : last.shown + 1
+        numbers[numbers.count - 1] = (written, shown)
+        return shown == last.shown + 1 ? nil : shown
+    }
+}

@@ -1,0 +1,50 @@
+import CaseAPI
+import CaseModel
+import CommonMark
+import Foundation
+
+extension CaseAction {
+    /// Refuses a message of staff's that shows an image without having its file. The reader would
+    /// otherwise get a gap where the author saw a picture.
+    func requireImages(among files: [Attachment], by actor: Actor) throws(WireError) {
+        guard actor.role.isStaff else { return }
+        for (field, text) in messages where text.contains(Markdown.imageScheme) {
+            guard let name = Markdown(message: text, images: files.imageNames).missingImage
+            else { continue }
+            throw .invalid(field, "shows \(name.prefix(100)), which is no picture among its files")
+        }
+    }
+
+    /// The texts that can have the command's files, each with its field in the request.
+    private var messages: [(field: String, text: String)] {
+        switch self {
+        case .create(let new): [("message", new.firstMessage.text)]
+        case .comment(let message): [("comment.text", message.text)]
+        case .note(let text): [("note.text", text)]
+        case .forward(_, let text, _): [("forward.text", text)]
+        case .scheduleReply(let text, _, _): [("schedule_reply.text", text)]
+        case .requestInfo(let question): [("request_info.question", question)]
+        case .proposeSolution(let note, let message):
+            [("propose_solution.note", note), ("propose_solution.message", message)]
+        default: []
+        }
+    }
+}
+
+extension LastMessageRecord {
+    /// The preview on one line, without markup.
+    var shownText: String { isMarkdown ? Self.shown(text) : text }
+
+    fileprivate static func shown(_ start: String) -> String {
+        // The cut comes before a character of up to four bytes, and the space before it.
+        let isCut = start.utf8.count > textBytesMax - 5
+        return (isCut ? Markdown(startOfMessage: start) : Markdown(message: start)).excerpt()
+    }
+}
+
+extension CaseRecord {
+    /// The title for staff. One that is the first line of their own note loses its markup.
+    var shownTitle: String {
+        isTitleInternal && publicAfter == 1 ? LastMessageRecord.shown(title) : title
+    }
+}
