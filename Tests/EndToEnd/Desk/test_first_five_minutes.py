@@ -38,7 +38,7 @@ class Newcomer(Screen):
             self.page.locator(f"main [name='{name}']").fill(value)
 
     def has_done(self, count):
-        self.see(f"{count} of 7 done", ".checklist > header", 30)
+        self.see(f"{count} of 10 done", ".checklist > header", 30)
 
 
 def answer_a_sample(mia, pictures):
@@ -156,7 +156,7 @@ def remove_the_samples(mia):
         expect(mia.page.locator("#cases li[id]")).to_have_count(count)
     mia.click("Get started")
     mia.click("Hide the checklist")
-    mia.see("All answered", "main")
+    mia.see("See unassigned cases", "main")
     expect(mia.page.get_by_role("link", name="Get started")).to_have_count(0)
 
 

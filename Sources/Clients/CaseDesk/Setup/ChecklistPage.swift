@@ -23,7 +23,7 @@ struct ChecklistPage {
         let content: HTML = """
             <main class="page narrow checklist" data-commands="\(title)"><header><h1>\(title)</h1>\
             <small>\(progress?.words(t) ?? "")</small></header>\
-            \(progress.map { steps($0) })\(channels)<footer>\(samples)\(visibility)</footer></main>
+            \(progress.map { steps($0) })\(telephone)<footer>\(samples)\(visibility)</footer></main>
             """
         return Frame.page(
             t,
@@ -38,14 +38,16 @@ struct ChecklistPage {
         let items = SetupStep.allCases.enumerated().map { index, step -> HTML in
             let (isDone, isNext) = (progress.has(step), step == progress.next)
             let mark: HTML = isDone ? Icon.check.html(t("Done")) : "\(index + 1)"
+            let optional: HTML? =
+                step.isOptional && !isDone ? #" <span class="tag">\#(t("Optional"))</span>"# : nil
             return """
                 <li\(isDone ? #" class="done""# : isNext ? #" id="next" aria-current="step""# : "" as HTML)>\
-                <span class="step">\(mark)</span><div><h2>\(step.title(t))</h2>\
+                <span class="step">\(mark)</span><div><h2>\(step.title(t))\(optional)</h2>\
                 \(isDone ? result(of: step) : task(step, isNext: isNext))</div></li>
                 """
         }
         let end: HTML? =
-            progress.next == nil ? SettingsPage.success(t("Your help desk is set up.")) : nil
+            progress.isReady ? SettingsPage.success(t("Your help desk is set up.")) : nil
         return #"\#(end)<ol class="steps">\#(items)</ol>"#
     }
 
@@ -94,6 +96,14 @@ struct ChecklistPage {
         case .backup:
             let text = t("A backup lets you restore everything if this machine is lost.")
             return offer(text, t("Choose a location"), .backup)
+        case .chat:
+            let text = t("Name your site, and paste one line into its pages.")
+            return offer(text, t("Set up live chat"), .chat)
+        case .form: return offer(SettingsSection.form.summary(t), t("Set up the form"), .form)
+        case .articles:
+            let text = t("Public articles make your help center, and are suggested to customers.")
+            let write = link(t("Write an article"), ArticleFrame.new, isPrimary: isNext)
+            return "<p>\(text)</p><div>\(write)</div>"
         }
     }
 
@@ -151,6 +161,13 @@ struct ChecklistPage {
             return box(.clock, "\(SLAGrid().summary(of: value, t))", .slas, of: queue)
         case .teammates: return #"<ul class="teammates">\#(teammates)</ul>\#(invitation)"#
         case .backup: return box(.undo, "\(t("Every change is copied to the backup."))", .backup)
+        case .chat:
+            return box(.chat, "\(t("The chat shows on the pages that have its line."))", .chat)
+        case .form: return box(.web, "\(t("The form has a page that you can link to."))", .form)
+        case .articles:
+            let words = t("Customers can read your help center.")
+            let all = link(t("Articles"), ArticleFrame.home)
+            return #"<div class="box">\#(Icon.book.html())<span>\#(words)</span>\#(all)</div>"#
         }
     }
 
@@ -185,17 +202,13 @@ struct ChecklistPage {
 
     // MARK: Below the steps
 
-    /// Many help desks use only email, so these don't count as steps.
-    private var channels: HTML {
-        let all: [(Icon, SettingsSection)] = [(.chat, .chat), (.web, .form), (.call, .telephone)]
-        let boxes = all.map { icon, section -> HTML in
+    /// The directory can't tell whether a phone system reports calls, so this is no step.
+    private var telephone: HTML {
+        let section = SettingsSection.telephone
+        return """
+            <section class="steps channels"><h2>\(t("More channels"))</h2><div class="box">\(Icon.call.html())\
+            <span><b>\(section.title(t))</b><br><small>\(section.summary(t))</small></span>\(link(t("Set up"), section.path))</div></section>
             """
-            <div class="box">\(icon.html())<span><b>\(section.title(t))</b><br><small>\(section.summary(t))</small></span>\
-            \(link(t("Set up"), section.path))</div>
-            """
-        }
-        return
-            #"<section class="steps channels"><h2>\#(t("More channels"))</h2>\#(boxes)</section>"#
     }
 
     private var samples: HTML {

@@ -4,7 +4,10 @@ import Translations
 /// A step of the setup checklist. An invitation needs the mailbox and the public address, so those
 /// come first.
 enum SetupStep: CaseIterable {
-    case mailbox, signature, publicAddress, hours, sla, teammates, backup
+    case mailbox, signature, publicAddress, hours, sla, teammates, backup, chat, form, articles
+
+    /// Many help desks use only email.
+    var isOptional: Bool { self == .chat || self == .form || self == .articles }
 
     func title(_ t: Language) -> String {
         switch self {
@@ -15,6 +18,9 @@ enum SetupStep: CaseIterable {
         case .sla: t("Set an SLA")
         case .teammates: t("Invite your teammates")
         case .backup: t("Start a backup")
+        case .chat: t("Add live chat to your site")
+        case .form: t("Offer a web form")
+        case .articles: t("Publish your first article")
         }
     }
 }
@@ -29,11 +35,17 @@ extension SetupProgress {
         case .sla: sla
         case .teammates: teammates
         case .backup: backup
+        case .chat: chat
+        case .form: form
+        case .articles: articles
         }
     }
 
     /// The first step that is not done. Nil when the setup is complete.
     var next: SetupStep? { SetupStep.allCases.first { !has($0) } }
+
+    /// True if only optional steps are left.
+    var isReady: Bool { next?.isOptional ?? true }
 
     var doneCount: Int { SetupStep.allCases.count(where: has) }
 

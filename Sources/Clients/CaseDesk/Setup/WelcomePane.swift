@@ -8,9 +8,11 @@ struct WelcomePane: Component {
     private let progress: SetupProgress
     private let offersSamples: Bool
 
-    /// Returns nil beside any other list, and once the checklist is done or hidden.
+    /// Returns nil beside any other list, and once the desk is set up or the checklist hidden.
     init?(session: Session, content: Desk.Content) {
-        guard content.view == .mine, let progress = session.me.unfinishedSetup else { return nil }
+        guard content.view == .mine, let progress = session.me.setup, !progress.isReady else {
+            return nil
+        }
         self.session = session
         self.progress = progress
         offersSamples = session.me.role == .supervisor && content.cases.isEmpty
