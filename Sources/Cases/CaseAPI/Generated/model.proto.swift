@@ -1436,7 +1436,8 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.solutionDueMs }
     }
     /// The time by which the work order sorts the case: its earliest deadline, or else the one that it
-    /// would have with the SLA of the other cases. It promises nothing. 0 if nobody waits. Staff only.
+    /// would have with the SLA of the other cases. A chat that nobody has taken has a time long ago. It
+    /// promises nothing. 0 if nobody waits. Staff only.
     package var rankedAtMs: Int64 {
         get { box.value.rankedAtMs }
         _modify { Box.makeUnique(&box); yield &box.value.rankedAtMs }

@@ -151,6 +151,25 @@ extension CaseRecord {
         channel == .call && channelInfo.contains(NamedValue("direction", "outbound"))
     }
 
+    /// Puts the caller's name in place of the number that stood for it in the titles of a call's case.
+    mutating func nameCaller(_ name: String) {
+        let number = requester.name
+        guard var all = calls, !name.isEmpty, !number.isEmpty,
+            number.hasSameBytes(as: requester.phone)
+        else { return }
+        func named(_ text: String) -> String {
+            guard text.utf8.reversed().starts(with: number.utf8.reversed()) else { return text }
+            return String(decoding: text.utf8.dropLast(number.utf8.count), as: UTF8.self) + name
+        }
+        let isTitleOurs = title.hasSameBytes(as: all.title)
+        all.titles = CallTitles(
+            plain: named(all.titles.plain),
+            callBack: named(all.titles.callBack)
+        )
+        calls = all
+        if isTitleOurs { title = all.title }
+    }
+
     /// Applies one event of a phone call.
     mutating func apply(_ change: CallChange, at: Timestamp) {
         let (call, before) = (change.call, calls?[change.call.id])

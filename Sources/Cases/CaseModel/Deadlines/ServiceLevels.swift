@@ -52,7 +52,11 @@ extension CaseRecord {
     }
 
     /// The time by which work lists sort the case. Nil if it has no deadline, and nobody waits.
-    package var rankedAt: Timestamp? { slaDueAt ?? standInDueAt }
+    package var rankedAt: Timestamp? {
+        // A visitor waits on the line, so a chat that nobody has taken stands before every email.
+        guard ringsUntil == nil else { return queuedAt + .days(-3_650) }
+        return slaDueAt ?? standInDueAt
+    }
 
     /// Advances the service-level deadline for `goal` by one stage: first to near, then to missed.
     mutating func mark(_ goal: ServiceGoal) {

@@ -420,7 +420,9 @@ extension CaseRecord {
             requester.principal = PrincipalID(value)
             visitor?.signedAs = ""
             forgetSenders()
-        case FieldName.requesterName: requester.name = value
+        case FieldName.requesterName:
+            nameCaller(value)
+            requester.name = value
         case FieldName.requesterAddress:
             requester.address = value
             channelInfo.removeAll { $0.name == Self.answersTo }

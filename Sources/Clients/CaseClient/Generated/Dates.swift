@@ -68,7 +68,8 @@ extension Case {
     }
 
     /// The time by which the work order sorts the case: its earliest deadline, or else the one that it
-    /// would have with the SLA of the other cases. It promises nothing. 0 if nobody waits. Staff only.
+    /// would have with the SLA of the other cases. A chat that nobody has taken has a time long ago. It
+    /// promises nothing. 0 if nobody waits. Staff only.
     public var rankedAt: Date? {
         get { Date?(milliseconds: rankedAtMs) }
         set { rankedAtMs = newValue.milliseconds }
