@@ -136,7 +136,7 @@ struct WebFormMessage: Sendable {
                 "There is no room for this attachment right now. Send your message without it."
             )
         case _ where error.kind == .tooLong && error.field == "text":
-            errors[.message] = t("This text is too long.")
+            errors[.message] = t("This is too long to send. Please shorten it.")
         case (.invalidArgument, "address"): errors[.email] = Self.badAddress(t)
         case (.invalidArgument, "files"), (.invalidArgument, "file_name"),
             (.invalidArgument, "content"):

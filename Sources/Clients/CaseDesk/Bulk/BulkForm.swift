@@ -68,11 +68,25 @@ struct BulkForm {
         form.values["status"] = chosen.steps.status?.label ?? ""
     }
 
-    var steps: MacroSteps {
-        func tags(_ name: String) -> [String] {
-            form[name].split(separator: kind == .tags ? "," : "\n")
-                .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
+    private func tags(_ name: String) -> [String] {
+        form[name].split(separator: kind == .tags ? "," : "\n")
+            .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
+    }
+
+    /// Rejects the values that every case would refuse.
+    private mutating func checkSizes() {
+        form.limit("text", bytesMax: RequestLimits.textBytesMax)
+        for name in ["add-tags", "remove-tags"] {
+            let typed = tags(name)
+            if typed.count > RequestLimits.tagsMax {
+                form.reject(name, t.tooMany(RequestLimits.tagsMax))
+            } else if typed.contains(where: { $0.utf8.count > RequestLimits.nameBytesMax }) {
+                form.reject(name, t.tooLong(RequestLimits.nameBytesMax))
+            }
         }
+    }
+
+    var steps: MacroSteps {
         var steps = MacroSteps()
         (steps.addTags, steps.removeTags) = (tags("add-tags"), tags("remove-tags"))
         (steps.priority, steps.queue) = (Priority(label: form["priority"]), form["queue"])
@@ -103,6 +117,7 @@ struct BulkForm {
         case .delete: action = .delete
         case .restore: action = .restore
         }
+        checkSizes()
         return form.isValid ? action : nil
     }
 

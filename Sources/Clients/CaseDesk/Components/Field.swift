@@ -63,9 +63,8 @@ struct Field: Component {
                     """
             }
             return
-                #"<fieldset class="field"><legend>\#(label)</legend>\#(boxes)\#(notes)</fieldset>"#
+                #"<fieldset class="field"\#(focus)><legend>\#(label)</legend>\#(boxes)\#(notes)</fieldset>"#
         case .group(let fields):
-            let focus: HTML? = form.errors[name] == nil ? nil : #" tabindex="-1" autofocus"#
             return
                 #"<fieldset class="field"\#(focus) \#(attributes)><legend>\#(label)</legend>\#(fields)\#(notes)</fieldset>"#
         }
@@ -77,6 +76,9 @@ struct Field: Component {
 
     /// Browsers drop the first line break of a textarea.
     private var textarea: HTML { "<textarea \(shared)>\n\(form.values[name])</textarea>" }
+
+    /// Gives a group of fields the focus if it has an error.
+    private var focus: HTML? { form.errors[name] == nil ? nil : #" tabindex="-1" autofocus"# }
 
     /// The attributes that every control has. The first field with an error gets the focus.
     private var shared: HTML {

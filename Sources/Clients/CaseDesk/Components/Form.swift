@@ -33,6 +33,11 @@ struct Form: Sendable {
         return self[name]
     }
 
+    /// Rejects a field whose value is longer than the cluster takes.
+    mutating func limit(_ name: String, bytesMax: Int) {
+        if self[name].utf8.count > bytesMax { reject(name, t.tooLong(bytesMax)) }
+    }
+
     /// Keeps only a field's first message.
     mutating func reject(_ name: String, _ message: String) {
         errors[name] = errors[name] ?? message

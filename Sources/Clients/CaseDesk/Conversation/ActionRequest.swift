@@ -83,7 +83,11 @@ enum ParkTime: String, CaseIterable {
         calendar.timeZone = zone(named: form["zone"])
         if let preset = ParkTime(rawValue: form["preset"]) { return preset.end(now, calendar) }
         let text = form["until"]
-        guard !text.isEmpty else { return nil }
+        guard !text.isEmpty else {
+            // The user would believe that the case comes back at the time that they chose.
+            guard form["time"].isEmpty || form["time"] == morning else { throw .invalid("until") }
+            return nil
+        }
         if let hours = UInt16(text) { return now + Double(hours) * 3_600 }
         let local = "\(text)T\(form["time"].isEmpty ? morning : form["time"])"
         let parts = local.utf8.prefix(16).split { !(48...57).contains($0) }

@@ -24,7 +24,7 @@ extension CustomField {
         case .number: t("Enter a number, such as \("1250") or \("12.50").")
         case .choice: t("Choose one of the listed values.")
         case .date: t("Enter a date such as \("2030-01-31").")
-        case .text, nil: t("This text is too long.")
+        case .text, nil: t.tooLong(RequestLimits.valueBytesMax)
         }
     }
 }

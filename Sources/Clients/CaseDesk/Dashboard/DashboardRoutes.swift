@@ -17,12 +17,22 @@ extension DeskRoutes {
         }
         form(router, "relieve/:agent") { session, _, context, form in
             let agent = try context.parameters.require("agent").removingPercentEncoding ?? ""
-            try await client.cases.relieve(
-                agent,
-                to: form["agent"].isEmpty ? nil : form["agent"],
-                reason: form["reason"],
-                options: CaseCallOptions(token: session.token)
-            ) { _ in }
+            do throws(CaseClientError) {
+                try await client.cases.relieve(
+                    agent,
+                    to: form["agent"].isEmpty ? nil : form["agent"],
+                    reason: form["reason"],
+                    options: CaseCallOptions(token: session.token)
+                ) { _ in }
+            } catch {
+                guard Self.isForms(error), session.me.role == .supervisor else { throw error }
+                let rejection = DeskPage.RejectedForm(
+                    error: error,
+                    action: CaseList.reassignAction,
+                    form: form
+                )
+                return try await list(.owner(agent), after: rejection, session)
+            }
             return .redirect(to: "/board")
         }
     }

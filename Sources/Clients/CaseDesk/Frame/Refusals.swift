@@ -80,13 +80,21 @@ extension Language {
         }
     }
 
-    /// Names the limit that a field exceeds. A text's limit counts bytes, and a letter may take more
-    /// than one.
+    /// A text's limit counts bytes, and a letter may take more than one.
+    func tooLong(_ bytesMax: some BinaryInteger) -> String {
+        self("This is too long. The limit is about \(bytesMax) characters.")
+    }
+
+    func tooMany(_ limit: some BinaryInteger) -> String {
+        self("These are too many. The limit is \(limit).")
+    }
+
+    /// Names the limit that a field exceeds.
     private func words(forLimitOf error: CaseClientError) -> String? {
         guard let limit = error.limit else { return nil }
         switch error.kind {
-        case .tooLong: return self("This is too long. The limit is about \(limit) characters.")
-        case .tooMany: return self("These are too many. The limit is \(limit).")
+        case .tooLong: return tooLong(limit)
+        case .tooMany: return tooMany(limit)
         default: return self("Choose a date in the future, in \(String(limit)) at the latest.")
         }
     }

@@ -8,6 +8,10 @@ import WebPages
 struct CaseList: Component {
     let session: Session
     let content: Desk.Content
+    var rejection: DeskPage.RejectedForm?
+
+    /// The `RejectedForm.action` of the form that reassigns all cases.
+    static let reassignAction = "relieve"
 
     private var t: Language { session.t }
     private var view: DeskView { content.view }
@@ -43,7 +47,7 @@ struct CaseList: Component {
         // can return an empty page. The bounds are then "~" and "0", which no row satisfies.
         let first = content.isFirstPage ? "" : rows.map(\.rank).min() ?? "~"
         let last = content.nextPage.isEmpty ? "" : rows.map(\.rank).max() ?? "0"
-        let controls = ListControls(t: t, content: content)
+        let controls = ListControls(t: t, content: content, rejection: rejection)
         let bulk = BulkBar(
             session: session,
             path: view.path,
@@ -125,14 +129,19 @@ struct CaseList: Component {
         else { return .nothing }
         let colleagues = content.assignees.filter { $0.name != name && $0.role != .aiAgent }
         let options = [("", t("Back to the queue"))] + colleagues.map { ($0.name, $0.title) }
-        let form = Form(t)
+        var form = Form(t)
+        if let rejection, rejection.action == Self.reassignAction {
+            form.values = rejection.form
+            let name = rejection.error.field.hasSuffix("reason") ? "reason" : "agent"
+            form.reject(name, t.refusal(rejection.error, namesField: false))
+        }
         var (agent, reason) = (
             form.field("agent", t("Assign to"), .select(options)),
             form.field("reason", t("Reason (optional)"))
         )
         (agent.id, reason.id) = ("all-agent", "all-reason")
         return """
-            <div class="chosen"><details class="move"><summary data-command>\(t("Reassign all"))</summary>\
+            <div class="chosen"><details class="move"\(form.isValid ? "" : " open")><summary data-command>\(t("Reassign all"))</summary>\
             <form method="post" action="/relieve/\(DeskView.encoded(name))">\(agent)\(reason)\
             <button class="primary">\(t("Reassign all"))</button></form></details></div>
             """

@@ -24,7 +24,7 @@ struct DeskPage {
     private var t: Language { session.t }
 
     var html: HTML {
-        let list = CaseList(session: session, content: content)
+        let list = CaseList(session: session, content: content, rejection: rejection)
         let count = content.sidebar.counts[.mine] ?? 0
         let title = content.opened?.record.title ?? list.title
         let pane =

@@ -30,6 +30,18 @@ extension DeskRoutes {
         }
     }
 
+    /// Shows a list again, with the error in its form that was refused.
+    func list(
+        _ view: DeskView,
+        after rejection: DeskPage.RejectedForm,
+        _ session: Session
+    ) async throws -> Response {
+        let content = try await Desk(client: client, session: session).load(view, nil)
+        var page = DeskPage(session: session, content: content, client: client)
+        page.rejection = rejection
+        return html(page.html, status: Self.status(of: rejection.error))
+    }
+
     private func desk(
         _ session: Session,
         _ request: Request,
@@ -44,6 +56,23 @@ extension DeskRoutes {
             let chosen = DeskView.Choice.allCases.reduce(view) { view, choice in
                 let value = query.given(choice.rawValue)?.trimmingCharacters(in: .whitespaces)
                 return value.map { view.choosing(choice, $0) } ?? view
+            }
+            // Among many queues or colleagues, the name is typed and may be unknown.
+            do throws(CaseClientError) {
+                let count = chosen.filter(for: session.me.name).countQuery
+                if chosen.choices[.queue] != nil || chosen.choices[.assignee] != nil {
+                    _ = try await client.cases.count([count], options: .init(token: session.token))
+                }
+            } catch {
+                guard error.field.hasSuffix("queue") || error.field.hasSuffix("owner") else {
+                    throw error
+                }
+                let rejection = DeskPage.RejectedForm(
+                    error: error,
+                    action: ListControls.action,
+                    form: query
+                )
+                return try await list(view, after: rejection, session)
             }
             return .redirect(to: chosen.path)
         }

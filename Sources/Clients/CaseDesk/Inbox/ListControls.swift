@@ -10,6 +10,10 @@ struct ListControls: Component {
 
     let t: Language
     let content: Desk.Content
+    var rejection: DeskPage.RejectedForm?
+
+    /// The `RejectedForm.action` of the filter form.
+    static let action = "filter"
 
     private var view: DeskView { content.view }
 
@@ -37,6 +41,12 @@ struct ListControls: Component {
     private var filters: HTML {
         var form = Form(t)
         for (choice, value) in view.choices { form.values[choice.rawValue] = value }
+        if let rejection, rejection.action == Self.action {
+            form.values = rejection.form
+            let choice: DeskView.Choice =
+                rejection.error.field.hasSuffix("queue") ? .queue : .assignee
+            form.reject(choice.rawValue, t("There is none with this name."))
+        }
         let offered = DeskView.Choice.allCases.filter { $0 != .sort && view.offers($0) }
         let fields = offered.map { choice -> HTML in
             var options = options(for: choice)
@@ -48,13 +58,14 @@ struct ListControls: Component {
             var field = form.field(
                 choice.rawValue,
                 title(of: choice),
-                isTyped ? .line("search") : .select([("", t("Any"))] + options)
+                isTyped ? .line("search") : .select([("", t("Any"))] + options),
+                attributes: isTyped ? #"maxlength="\#(DeskView.choiceBytesMax)""# : .nothing
             )
             field.id = "filter-\(choice.rawValue)"
             return field.html
         }
         return """
-            <details class="move" id="filter"><summary aria-label="\(t("Filter"))" title="\(t("Filter")) (F)" data-key="F">\(Icon.filter.html())</summary>\
+            <details class="move" id="filter"\(form.isValid ? "" : " open")><summary aria-label="\(t("Filter"))" title="\(t("Filter")) (F)" data-key="F">\(Icon.filter.html())</summary>\
             <form action="\(view.widened.path)">\(fields)<button class="primary">\(t("Apply"))</button></form></details>
             """
     }

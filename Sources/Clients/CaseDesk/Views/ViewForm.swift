@@ -89,7 +89,7 @@ struct ViewForm {
                 "name",
                 t("Name"),
                 isRequired: true,
-                attributes: #"autocomplete="off" autofocus"#
+                attributes: #"autocomplete="off"\#(form.isValid ? " autofocus" : "")"#
             ).html,
             mayShare ? audience.html : nil,
             form.field(

@@ -47,7 +47,7 @@ struct TextControl: Control {
     func stored(from form: inout Form, named name: String) -> String {
         let text = isRequired ? form.required(name) : form[name]
         if text.utf8.count > bytesMax {
-            form.reject(name, form.t("This text is too long."))
+            form.reject(name, form.t.tooLong(bytesMax))
         } else if let placeholders {
             let used = text.matches(of: /\{[\w-]+\}/).map { String($0.output) }
             if let unknown = used.first(where: { !placeholders.contains($0) }) {
