@@ -110,9 +110,10 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
 
 
 # Captures the case list and the navigation, to compare a live-updated page with a freshly loaded one.
-# An update adds an attribute after the others, so they are sorted.
+# An update adds an attribute after the others, so they are sorted. A minute may pass between the two, so minutes are left out.
 SCREEN = """() => [...document.querySelectorAll("#cases li, #cases li *, #views a, #views a *")].map(part =>
-  [part.localName, ...[...part.attributes].map(({ name, value }) => `${name}=${value}`).sort(), part.textContent].join(" ")).concat(document.title)"""
+  [part.localName, ...[...part.attributes].map(({ name, value }) => `${name}=${value}`).sort(), part.textContent.replace(/[0-9]+ min/g, "")]
+    .join(" ")).concat(document.title)"""
 
 
 def test_a_live_list_equals_a_fresh_one(node, browser, samples):

@@ -39,12 +39,15 @@ def test_a_mention_is_completed_arrives_live_and_is_read_by_opening_the_case(flo
     expect(eva.page.locator("#count-mentions")).to_have_text("0")
     assert not node.ctl("case", "list", "--mentions", token=floor.tokens["eva"])
 
-    eva.page.locator("#alerts summary").click()
-    eva.page.get_by_label("Email while offline").check()
-    until("the switch is stored", lambda: any(person.get("email_notifications") for person in node.ctl("agent", "list")))
     pictures(eva, "mention-read")
 
     # A redaction also reaches the open page.
     node.ctl("case", "redact", case, "--entry", "1", "--yes", token=floor.tokens["sam"])
     eva.see("This message was removed.")
     expect(eva.page.locator("#log")).not_to_contain_text("Please help.")
+
+    eva.page.get_by_title("Your profile").click()
+    eva.see("In this browser", "main")
+    eva.settle()
+    eva.page.get_by_label("Email while offline").check()
+    until("the switch is stored", lambda: any(person.get("email_notifications") for person in node.ctl("agent", "list")))

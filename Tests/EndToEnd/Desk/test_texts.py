@@ -174,11 +174,13 @@ def test_a_hidden_desk_notifies_its_agent(floor):
             static async requestPermission() { return Notification.permission = "granted"; } };
         const start = OscillatorNode.prototype.start;
         OscillatorNode.prototype.start = function (...when) { told.push("tone"); start.apply(this, when); };""")
-    eva.page.goto(f"{node.address}/desk/mine")
+    eva.page.goto(f"{node.address}/profile")
+    eva.settle()
     assert eva.page.evaluate("Notification.permission") == "default", "asked when the page was loaded"
-    eva.page.locator("#alerts summary").click()
     for name in ("Desktop notification", "Sound"):
         eva.page.get_by_label(name, exact=True).check()
+    eva.page.goto(f"{node.address}/desk/mine")
+    eva.page.evaluate("Notification.requestPermission()")
     case, _ = floor.mail("Nothing works")
     eva.see("5", "#count-waiting")
     eva.page.evaluate("told.length = 0")

@@ -33,11 +33,19 @@ def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     sam("case", "update", case, "--priority", "low")
     expect(page.locator("#count-shared\\.Low")).to_have_text("1")
 
-    # The lists scroll in a low window. The account and the switches stay in sight, also on a phone.
-    page.locator("#alerts summary").click()
+    # The lists scroll in a low window. The account stays in sight, also on a phone.
     for width in (1280, 390):
         page.set_viewport_size({"width": width, "height": 560})
         if width == 390:
             page.get_by_role("link", name="Menu").click()
         expect(page.locator("#availability > summary")).to_be_in_viewport(ratio=1)
-        expect(page.get_by_label("Ring for chats")).to_be_in_viewport(ratio=1)
+
+    # Times stay current without a request.
+    page.set_viewport_size({"width": 1280, "height": 560})
+    page.clock.install()
+    page.goto(f"{node.address}/desk/waiting")
+    eva.see("waiting", f"#case-{case} .due")
+    eva.settle()
+    page.route("**/desk/**", lambda route: route.abort())
+    page.clock.fast_forward("03:30:00")
+    eva.see("waiting 3 h", f"#case-{case} .due")

@@ -100,6 +100,7 @@ import Testing
             try await until("a problem") { try await problems(node).contains(.suspendedCases) }
             let admin = try await node.signIn("admin")
             admin.see("wait for review", in: "#problems")
+            try await node.signIn("eva").see(no: "wait for review", in: "#problems")
             try await admin.click("Fix this", in: "#problems")
             check(admin.path, is: "/settings/visitor-limits")
 

@@ -49,7 +49,7 @@ struct Account: Component {
             <details class="move more" id="availability" data-commands="\(t("Availability"))">\
             <summary title="\(t("Availability"))">\(Self.light(me.presence))\(t.word(for: me.presence))\(Icon.down.html())</summary>\
             <div><form method="post" action="/presence">\(Frame.hidden("view", view.address))\(buttons)</form>\
-            <a class="button" href="\(PreferencesPage.path)">\(Icon.gear.html())\(t("Profile and notifications"))</a></div></details>
+            <a class="button" href="\(PreferencesPage.path)">\(Icon.bell.html())\(t("Profile and notifications"))</a></div></details>
             """
     }
 

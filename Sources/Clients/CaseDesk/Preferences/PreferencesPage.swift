@@ -22,7 +22,8 @@ struct PreferencesPage: Component {
     var html: HTML {
         let title = t("Your profile")
         let saved: HTML? =
-            isSaved ? #"<p class="row fine" role="status">\#(Icon.check.html())\#(t("Saved."))</p>"# : nil
+            isSaved
+            ? #"<p class="row fine" role="status">\#(Icon.check.html())\#(t("Saved"))</p>"# : nil
         let account = [t.word(for: me.role), me.email].filter { !$0.isEmpty }
         let details = form.html(
             action: Self.path,

@@ -18,7 +18,9 @@ struct CustomerPanel {
     private var hasPage: Bool { opened.customer?.mayHaveProfile == true }
 
     private var name: String {
-        customer.version == 0 || customer.name.isEmpty ? t.customer(of: record) : customer.name
+        // A verified customer who gave no name this time has that of their earlier cases.
+        let isKnown = customer.version > 0 || record.requester.name.isEmpty && !record.isUnverified
+        return isKnown && !customer.name.isEmpty ? customer.name : t.customer(of: record)
     }
 
     var html: HTML {

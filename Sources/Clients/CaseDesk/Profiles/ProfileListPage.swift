@@ -54,7 +54,9 @@ struct ProfileListPage: Component {
         let customer = listed.customer
         let name = t.name(of: customer)
         let doubt: HTML? = listed.isUnverified ? Frame.unverified(t) : nil
-        let ways = (customer.addresses.prefix(1) + customer.phones.prefix(1)).joined(separator: " · ")
+        let ways = (customer.addresses.prefix(1) + customer.phones.prefix(1)).joined(
+            separator: " · "
+        )
         let contact = Moment(
             at: listed.lastContactAtMs,
             past: t("\(Moment.gap) ago"),
@@ -75,7 +77,8 @@ struct ProfileListPage: Component {
     private var footer: HTML? {
         guard form["q"].isEmpty else {
             guard found.customers.count == Self.customersShown else { return nil }
-            return #"<p class="soft">\#(t("There may be more. Type more of the name."))</p>"# as HTML
+            return #"<p class="soft">\#(t("There may be more. Type more of the name."))</p>"#
+                as HTML
         }
         let first: HTML? =
             form["from"].isEmpty

@@ -1,5 +1,7 @@
+import CaseAPI
 import CaseModel
 import CaseStore
+import Primitives
 
 extension ReadCustomer: ShardQuery {
     func read(_ shard: ShardReader) throws -> Answer {

@@ -188,16 +188,14 @@ struct PeoplePages: AccountPages {
         }
         if said.change.added { return t.markup("\(who) added \(what).") }
         if said.change.removed { return t.markup("\(who) removed \(what).") }
-        // The switch at the desk also stores the browser's language.
-        if said.change.fields.allSatisfy({ ["email_notifications", "language"].contains($0.name) })
-        {
-            return t.markup("\(who) changed the email notifications of \(what).")
-        }
         return switch said.field {
         case "admin" where said.change.fields[0].after.isEmpty:
             t.markup("\(who) took the admin permission from \(what).")
         case "admin": t.markup("\(who) gave \(what) the admin permission.")
         case "role": t.markup("\(who) changed the role of \(what).")
+        case "display_name": t.markup("\(who) changed the name of \(what).")
+        case "signature": t.markup("\(who) changed the signature of \(what).")
+        case "email_notifications": t.markup("\(who) changed the email notifications of \(what).")
         case "teams": t.markup("\(who) changed the teams of \(what).")
         case "email": t.markup("\(who) changed the email address of \(what).")
         default: t.markup("\(who) changed the profile of \(what).")
