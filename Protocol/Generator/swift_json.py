@@ -50,7 +50,12 @@ KEYS = {
     "Figures": """created resolved closed reopened thanks solved_at_once surveys ratings satisfied promised in_time waiting open pending
         first_answers=first_answer.count first_answer_average_ms=first_answer.average_ms first_answer_median_ms=first_answer.median_ms
         first_answer_p90_ms=first_answer.p90_ms solution_average_ms=solution.average_ms solution_median_ms=solution.median_ms
-        solution_p90_ms=solution.p90_ms resolved_by_ai""",
+        solution_p90_ms=solution.p90_ms resolved_by_ai replies missed_calls reviews review_ratings
+        first_answer_business_average_ms=first_answer_business.average_ms first_answer_business_median_ms=first_answer_business.median_ms
+        first_answer_business_p90_ms=first_answer_business.p90_ms solution_business_average_ms=solution_business.average_ms
+        solution_business_median_ms=solution_business.median_ms solution_business_p90_ms=solution_business.p90_ms""",
+    "CountedCase": """id=case_id number? title? status? customer? is_erased at queue team agent? channel target? is_met rating? comment?
+        duration_ms business_ms""",
     "AssistantReport": """days handled answered resolved handed_over ended working acknowledged hand_overs articles
         queues article_count public_count automatic_count""",
     "HandOverCount": "reason count",

@@ -14,8 +14,6 @@ package enum StoreLimits {
     /// The maximum number of rows per read of a list, history or feed. The response usually stays
     /// under about 5 MB.
     package static let readPageMax = 1_000
-    /// How long statistics are kept. It is over a year, to allow year-on-year comparisons.
-    package static let statisticsLifetime = TimeSpan.days(400)
     /// The size limit of one page of case history, in bytes. It is enough for two texts of the
     /// maximum length.
     package static let readPageBytesMax = 8 * 1_024 * 1_024

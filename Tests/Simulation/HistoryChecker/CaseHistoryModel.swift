@@ -270,6 +270,7 @@ package struct CaseHistoryModel: SequentialModel {
         record.waitsSince = record.deletion == nil ? nil : record.waitsSince.map { _ in Self.now }
         record.workedOnSince = nil
         record.standInDueAt = nil
+        record.backlogSince = nil
         record.workTime = .seconds(0)
         return record
     }

@@ -798,6 +798,13 @@ extension SavedReply {
     }
 }
 
+extension ReportCasesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.message(self.report, "report")
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
 extension ReportRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.firstDay.utf8.count, "first_day", max: 320)

@@ -14,6 +14,15 @@ public enum AssistedKind: UInt8, ProtoEnumeration {
     case handedOver = 3
     /// An agent put an article into a reply. Needs `article`.
     case inserted = 4
+    /// An AI agent has had the case, or offered articles in it. This and the next three kinds take no
+    /// `article`.
+    case handled = 5
+    /// It still has the case.
+    case working = 6
+    /// The customer closed the case without accepting an answer.
+    case ended = 7
+    /// The acknowledgement offered articles, and people have had the case from the start.
+    case acknowledged = 8
 
     public var label: String {
         switch self {
@@ -21,6 +30,10 @@ public enum AssistedKind: UInt8, ProtoEnumeration {
         case .resolved: "resolved"
         case .handedOver: "handed-over"
         case .inserted: "inserted"
+        case .handled: "handled"
+        case .working: "working"
+        case .ended: "ended"
+        case .acknowledged: "acknowledged"
         }
     }
 }

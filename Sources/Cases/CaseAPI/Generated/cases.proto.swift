@@ -317,7 +317,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// It returns to its owner, or else to its queue. An archived case gets a follow-up, to which the
         /// result refers. Messages that came meanwhile stay on the other case, and can be split off.
         case undoMerge(UndoMergeAction)
-        /// As a reviewer, rate a case and add remarks. The customer sees neither.
+        /// As a reviewer or supervisor, rate a case and add remarks. The customer sees neither.
         case review(Review)
     }
 
@@ -2520,6 +2520,7 @@ package enum CasesMethods {
     package static let count = ProtocolMethod<CountRequest, CountResponse>(path: "/casecluster.v1.Cases/Count")
     package static let desk = ProtocolMethod<DeskRequest, DeskResponse>(path: "/casecluster.v1.Cases/Desk")
     package static let report = ProtocolMethod<ReportRequest, CaseReport>(path: "/casecluster.v1.Cases/Report")
+    package static let reportCases = ProtocolMethod<ReportCasesRequest, ReportCasesResponse>(path: "/casecluster.v1.Cases/ReportCases")
     package static let history = ProtocolMethod<HistoryRequest, HistoryResponse>(path: "/casecluster.v1.Cases/History")
     package static let look = ProtocolMethod<GetRequest, LookersResponse>(path: "/casecluster.v1.Cases/Look")
     package static let markSeen = ProtocolMethod<MarkSeenRequest, ChatResponse>(path: "/casecluster.v1.Cases/MarkSeen")

@@ -1004,8 +1004,8 @@ public struct Sender: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "address", 2: "kind"] }
 }
 
-/// A reviewer's assessment of a conversation. Customers never see it, and it does not affect the
-/// workflow.
+/// A reviewer's or supervisor's assessment of a conversation. Customers never see it, and it does
+/// not affect the workflow.
 public struct Review: Hashable, Sendable, ProtoMessage {
     /// 1 (poor) to 5 (excellent).
     public var mark: UInt32

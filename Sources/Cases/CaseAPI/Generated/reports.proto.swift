@@ -51,13 +51,107 @@ public enum StatisticsDimension: UInt8, ProtoEnumeration {
     }
 }
 
+/// One of a report's counts. The comments name its field of `Figures`.
+public enum ReportCount: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// `created`.
+    case created = 1
+    /// `resolved`, and the cases behind `solution`.
+    case resolved = 2
+    /// `closed`.
+    case closed = 3
+    /// `reopened`.
+    case reopened = 4
+    /// `resolved_by_ai`.
+    case resolvedByAI = 5
+    /// `solved_at_once`.
+    case firstContact = 6
+    /// The cases behind `first_answer`.
+    case firstResponses = 7
+    /// `thanks`.
+    case noReplyNeeded = 8
+    /// `promised`. A case has a line for each of its targets.
+    case slaTargets = 9
+    /// `in_time`.
+    case slaMet = 10
+    /// `promised` less `in_time`.
+    case slaMissed = 11
+    /// `surveys`.
+    case ratings = 12
+    /// `satisfied`.
+    case satisfied = 13
+    /// `surveys` less `satisfied`.
+    case dissatisfied = 14
+    /// `replies`. A case has a line for each reply.
+    case replies = 15
+    /// `missed_calls`. A case has a line for each call.
+    case missedCalls = 16
+    /// `reviews`.
+    case reviews = 17
+    /// `waiting`.
+    case unassigned = 18
+    /// `open`.
+    case open = 19
+    /// `pending`.
+    case pending = 20
+    /// `waiting`, `open` and `pending` together.
+    case backlog = 21
+
+    public var label: String {
+        switch self {
+        case .created: "created"
+        case .resolved: "resolved"
+        case .closed: "closed"
+        case .reopened: "reopened"
+        case .resolvedByAI: "resolved-by-ai"
+        case .firstContact: "first-contact"
+        case .firstResponses: "first-responses"
+        case .noReplyNeeded: "no-reply-needed"
+        case .slaTargets: "sla-targets"
+        case .slaMet: "sla-met"
+        case .slaMissed: "sla-missed"
+        case .ratings: "ratings"
+        case .satisfied: "satisfied"
+        case .dissatisfied: "dissatisfied"
+        case .replies: "replies"
+        case .missedCalls: "missed-calls"
+        case .reviews: "reviews"
+        case .unassigned: "unassigned"
+        case .open: "open"
+        case .pending: "pending"
+        case .backlog: "backlog"
+        }
+    }
+}
+
+/// One of a case's SLA targets.
+public enum ReportTarget: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The first response.
+    case firstResponse = 1
+    /// All later responses together.
+    case nextResponse = 2
+    /// The resolution.
+    case resolution = 3
+
+    public var label: String {
+        switch self {
+        case .firstResponse: "first-response"
+        case .nextResponse: "next-response"
+        case .resolution: "resolution"
+        }
+    }
+}
+
 /// A request for a report. Days are those of the cluster's time zone, written as 2026-12-19.
 public struct ReportRequest: Hashable, Sendable, CallMessage {
     /// The period's first day. Empty selects the period of `days` days that ends with `last_day`.
     public var firstDay: String = ""
     /// The period's last day. Empty selects today.
     public var lastDay: String = ""
-    /// The period's length if `first_day` is empty. 0 selects 7. A period has at most 400 days.
+    /// The period's length if `first_day` is empty. 0 selects 7. A period has at most 3,660 days.
     public var days: UInt32 = 0
     /// The length of each point of the series. If unset: hours for up to 2 days, days for up to 62,
     /// weeks for up to 182, and else months. A series by hour covers at most 31 days.
@@ -74,7 +168,8 @@ public struct ReportRequest: Hashable, Sendable, CallMessage {
     public var channel: CaseChannel?
     /// Counts only cases with this tag, unless empty. It can't be combined with a breakdown by tag.
     public var tag: String = ""
-    /// In place of `by`: breaks each point of the series down by all of these dimensions.
+    /// In place of `by`: breaks each point of the series down by all of these dimensions. The series
+    /// may then have at most 750 points.
     public var seriesBy: [StatisticsDimension] = []
 
     public init() {}
@@ -190,11 +285,23 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var tag: String = ""
         internal var hour: UInt32 = 0
         internal var satisfied: UInt64 = 0
+        internal var replies: UInt64 = 0
+        internal var missedCalls: UInt64 = 0
+        internal var reviews: UInt64 = 0
+        internal var reviewRatings: UInt64 = 0
+        internal var firstAnswerBusiness: Durations = .init()
+        internal var solutionBusiness: Durations = .init()
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
             writer.plain(190, self.resolvedByAI)
+            writer.unlessEmpty(29, self.solutionBusiness)
+            writer.unlessEmpty(28, self.firstAnswerBusiness)
+            writer.plain(27, self.reviewRatings)
+            writer.plain(26, self.reviews)
+            writer.plain(25, self.missedCalls)
+            writer.plain(24, self.replies)
             writer.plain(23, self.satisfied)
             writer.plain(22, self.hour)
             writer.plain(21, self.tag)
@@ -244,6 +351,12 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
             self.tag = try reader.plain(21)
             self.hour = try reader.plain(22)
             self.satisfied = try reader.plain(23)
+            self.replies = try reader.plain(24)
+            self.missedCalls = try reader.plain(25)
+            self.reviews = try reader.plain(26)
+            self.reviewRatings = try reader.plain(27)
+            if let value: Durations = try reader.optional(28) { self.firstAnswerBusiness = value }
+            if let value: Durations = try reader.optional(29) { self.solutionBusiness = value }
             self.resolvedByAI = try reader.plain(190)
         }
     }
@@ -302,7 +415,7 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.solvedAtOnce }
         _modify { Box.makeUnique(&box); yield &box.value.solvedAtOnce }
     }
-    /// The number of surveys that customers answered.
+    /// The number of cases that their customers rated. A changed rating counts once, when it was changed.
     public var surveys: UInt64 {
         get { box.value.surveys }
         _modify { Box.makeUnique(&box); yield &box.value.surveys }
@@ -375,6 +488,37 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.satisfied }
         _modify { Box.makeUnique(&box); yield &box.value.satisfied }
     }
+    /// The number of messages that people sent to customers, also the lines of chats. It counts
+    /// messages, not cases, and is 0 under a tag.
+    public var replies: UInt64 {
+        get { box.value.replies }
+        _modify { Box.makeUnique(&box); yield &box.value.replies }
+    }
+    /// The number of incoming phone calls that ended unanswered. They have no agent.
+    public var missedCalls: UInt64 {
+        get { box.value.missedCalls }
+        _modify { Box.makeUnique(&box); yield &box.value.missedCalls }
+    }
+    /// The number of cases with a quality review. Each counts once, for its owner at the latest review.
+    public var reviews: UInt64 {
+        get { box.value.reviews }
+        _modify { Box.makeUnique(&box); yield &box.value.reviews }
+    }
+    /// The sum of those reviews' ratings, each from 1 to 5.
+    public var reviewRatings: UInt64 {
+        get { box.value.reviewRatings }
+        _modify { Box.makeUnique(&box); yield &box.value.reviewRatings }
+    }
+    /// The times of `first_answer`, within the business hours of the case's queue.
+    public var firstAnswerBusiness: Durations {
+        get { box.value.firstAnswerBusiness }
+        _modify { Box.makeUnique(&box); yield &box.value.firstAnswerBusiness }
+    }
+    /// The times of `solution`, within the business hours of the case's queue.
+    public var solutionBusiness: Durations {
+        get { box.value.solutionBusiness }
+        _modify { Box.makeUnique(&box); yield &box.value.solutionBusiness }
+    }
 
     public init(
     ) {
@@ -387,7 +531,7 @@ public struct Statistics: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "solved_at_once", 11: "surveys", 12: "ratings", 13: "first_answer", 14: "solution", 15: "promised", 16: "in_time", 17: "waiting", 18: "open", 19: "pending", 20: "thanks", 190: "resolved_by_ai", 21: "tag", 22: "hour", 23: "satisfied"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "day", 2: "queue", 3: "team", 4: "agent", 5: "channel", 6: "created", 7: "resolved", 8: "closed", 9: "reopened", 10: "solved_at_once", 11: "surveys", 12: "ratings", 13: "first_answer", 14: "solution", 15: "promised", 16: "in_time", 17: "waiting", 18: "open", 19: "pending", 20: "thanks", 190: "resolved_by_ai", 21: "tag", 22: "hour", 23: "satisfied", 24: "replies", 25: "missed_calls", 26: "reviews", 27: "review_ratings", 28: "first_answer_business", 29: "solution_business"] }
 }
 
 /// A summary of durations. The average is exact, and the percentiles are accurate to 3%.
@@ -418,4 +562,309 @@ public struct Durations: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count", 2: "average_ms", 3: "median_ms", 4: "p90_ms"] }
+}
+
+/// Selects the cases behind one of a report's counts.
+public struct ReportCasesRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var report: ReportRequest = .init()
+        internal var count: ReportCount?
+        internal var withoutAgent: Bool = false
+        internal var weekday: UInt32 = 0
+        internal var hour: UInt32?
+        internal var occurrence: UInt32 = 0
+        internal var pageSize: UInt32 = 0
+        internal var pageToken: String = ""
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(8, self.pageToken)
+            writer.plain(7, self.pageSize)
+            writer.plain(6, self.occurrence)
+            writer.optional(5, self.hour)
+            writer.plain(4, self.weekday)
+            writer.plain(3, self.withoutAgent)
+            writer.optional(2, self.count)
+            writer.unlessEmpty(1, self.report)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            if let value: ReportRequest = try reader.optional(1) { self.report = value }
+            self.count = try reader.known(2)
+            self.withoutAgent = try reader.plain(3)
+            self.weekday = try reader.plain(4)
+            self.hour = try reader.optional(5)
+            self.occurrence = try reader.plain(6)
+            self.pageSize = try reader.plain(7)
+            self.pageToken = try reader.plain(8)
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// The period and the filters. For a row of a breakdown, add its filter; for a point of a series,
+    /// name its days. `interval`, `by` and `series_by` are ignored.
+    public var report: ReportRequest {
+        get { box.value.report }
+        _modify { Box.makeUnique(&box); yield &box.value.report }
+    }
+    /// The count. Required.
+    public var count: ReportCount? {
+        get { box.value.count }
+        _modify { Box.makeUnique(&box); yield &box.value.count }
+    }
+    /// Selects the row of a breakdown by agent that has no agent. Not together with `report.agent`.
+    public var withoutAgent: Bool {
+        get { box.value.withoutAgent }
+        _modify { Box.makeUnique(&box); yield &box.value.withoutAgent }
+    }
+    /// Selects only this day of each week, from 1 for Monday to 7. 0 selects all days.
+    public var weekday: UInt32 {
+        get { box.value.weekday }
+        _modify { Box.makeUnique(&box); yield &box.value.weekday }
+    }
+    /// Selects only this hour of each day on the cluster's clock, from 0 to 23.
+    public var hour: UInt32? {
+        get { box.value.hour }
+        _modify { Box.makeUnique(&box); yield &box.value.hour }
+    }
+    /// Selects only the first or the second of an `hour` that is repeated when the clocks go back. 0
+    /// selects both.
+    public var occurrence: UInt32 {
+        get { box.value.occurrence }
+        _modify { Box.makeUnique(&box); yield &box.value.occurrence }
+    }
+    /// The most lines on the page, up to 500. 0 selects 50.
+    public var pageSize: UInt32 {
+        get { box.value.pageSize }
+        _modify { Box.makeUnique(&box); yield &box.value.pageSize }
+    }
+    /// The token from the previous page.
+    public var pageToken: String {
+        get { box.value.pageToken }
+        _modify { Box.makeUnique(&box); yield &box.value.pageToken }
+    }
+
+    public init(
+    ) {
+        box = Box(Fields())
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "report", 2: "count", 3: "without_agent", 4: "weekday", 5: "hour", 6: "occurrence", 7: "page_size", 8: "page_token"] }
+}
+
+/// A page of the cases behind a count.
+public struct ReportCasesResponse: Hashable, Sendable, CallMessage {
+    /// The lines, latest first. A backlog is that at the end of the selected time, newest case first.
+    /// Even a page with fewer lines than were asked for may have a next one.
+    public var cases: [CountedCase] = []
+    /// The token for the next page. Empty at the end.
+    public var nextPageToken: String = ""
+    /// The count as a report had it when the first page was read. All pages together have as many
+    /// lines, unless the count changes meanwhile.
+    public var total: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.total)
+        writer.plain(2, self.nextPageToken)
+        writer.repeated(1, self.cases)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.cases = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+        self.total = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cases", 2: "next_page_token", 3: "total"] }
+}
+
+/// One line of the list behind a count. A case that is erased, or that the caller may not read, keeps
+/// its line, but only with the times, `queue`, `team`, `agent`, `channel` and `is_erased`.
+public struct CountedCase: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var caseIDText: String = ""
+        internal var number: CaseNumber = 0
+        internal var title: String = ""
+        internal var status: CaseStatus?
+        internal var customer: String = ""
+        internal var isErased: Bool = false
+        internal var atMs: Int64 = 0
+        internal var localTime: String = ""
+        internal var queue: String = ""
+        internal var team: String = ""
+        internal var agent: String = ""
+        internal var channel: CaseChannel?
+        internal var target: ReportTarget?
+        internal var isMet: Bool = false
+        internal var rating: UInt32 = 0
+        internal var comment: String = ""
+        internal var durationMs: UInt64?
+        internal var businessMs: UInt64?
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(18, self.businessMs)
+            writer.optional(17, self.durationMs)
+            writer.plain(16, self.comment)
+            writer.plain(15, self.rating)
+            writer.plain(14, self.isMet)
+            writer.optional(13, self.target)
+            writer.optional(12, self.channel)
+            writer.plain(11, self.agent)
+            writer.plain(10, self.team)
+            writer.plain(9, self.queue)
+            writer.plain(8, self.localTime)
+            writer.plain(7, self.atMs)
+            writer.plain(6, self.isErased)
+            writer.plain(5, self.customer)
+            writer.optional(4, self.status)
+            writer.plain(3, self.title)
+            writer.plain(2, self.number)
+            writer.plain(1, self.caseIDText)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.caseIDText = try reader.plain(1)
+            self.number = try reader.plain(2)
+            self.title = try reader.plain(3)
+            self.status = try reader.known(4)
+            self.customer = try reader.plain(5)
+            self.isErased = try reader.plain(6)
+            self.atMs = try reader.plain(7)
+            self.localTime = try reader.plain(8)
+            self.queue = try reader.plain(9)
+            self.team = try reader.plain(10)
+            self.agent = try reader.plain(11)
+            self.channel = try reader.known(12)
+            self.target = try reader.known(13)
+            self.isMet = try reader.plain(14)
+            self.rating = try reader.plain(15)
+            self.comment = try reader.plain(16)
+            self.durationMs = try reader.optional(17)
+            self.businessMs = try reader.optional(18)
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// The case. Empty if it is erased, or if the caller may not read it.
+    package var caseIDText: String {
+        get { box.value.caseIDText }
+        _modify { Box.makeUnique(&box); yield &box.value.caseIDText }
+    }
+    /// Its number, or 0.
+    public var number: CaseNumber {
+        get { box.value.number }
+        _modify { Box.makeUnique(&box); yield &box.value.number }
+    }
+    /// Its present title.
+    public var title: String {
+        get { box.value.title }
+        _modify { Box.makeUnique(&box); yield &box.value.title }
+    }
+    /// Its present status.
+    public var status: CaseStatus? {
+        get { box.value.status }
+        _modify { Box.makeUnique(&box); yield &box.value.status }
+    }
+    /// Its customer's name, or else their address or phone number.
+    public var customer: String {
+        get { box.value.customer }
+        _modify { Box.makeUnique(&box); yield &box.value.customer }
+    }
+    /// True if the case has been erased.
+    public var isErased: Bool {
+        get { box.value.isErased }
+        _modify { Box.makeUnique(&box); yield &box.value.isErased }
+    }
+    /// The time at which it is counted. In a backlog, the time since which it was counted there.
+    package var atMs: Int64 {
+        get { box.value.atMs }
+        _modify { Box.makeUnique(&box); yield &box.value.atMs }
+    }
+    /// The same time on the cluster's clock, such as 2026-12-19 14:05.
+    public var localTime: String {
+        get { box.value.localTime }
+        _modify { Box.makeUnique(&box); yield &box.value.localTime }
+    }
+    /// The queue under which it is counted, which it may have left since.
+    public var queue: String {
+        get { box.value.queue }
+        _modify { Box.makeUnique(&box); yield &box.value.queue }
+    }
+    /// The team under which it is counted.
+    public var team: String {
+        get { box.value.team }
+        _modify { Box.makeUnique(&box); yield &box.value.team }
+    }
+    /// The agent for whom it is counted, if any.
+    public var agent: String {
+        get { box.value.agent }
+        _modify { Box.makeUnique(&box); yield &box.value.agent }
+    }
+    /// The channel of its first contact.
+    public var channel: CaseChannel? {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
+    /// In a list of SLA targets: the target.
+    public var target: ReportTarget? {
+        get { box.value.target }
+        _modify { Box.makeUnique(&box); yield &box.value.target }
+    }
+    /// True if that target was met.
+    public var isMet: Bool {
+        get { box.value.isMet }
+        _modify { Box.makeUnique(&box); yield &box.value.isMet }
+    }
+    /// In a list of ratings or reviews: the rating, from 1 to 5. Else 0.
+    public var rating: UInt32 {
+        get { box.value.rating }
+        _modify { Box.makeUnique(&box); yield &box.value.rating }
+    }
+    /// The first 4,096 bytes of the customer's comment or the review's remarks, on one line.
+    public var comment: String {
+        get { box.value.comment }
+        _modify { Box.makeUnique(&box); yield &box.value.comment }
+    }
+    /// In a list of first responses or resolutions: the time that it took.
+    public var durationMs: UInt64? {
+        get { box.value.durationMs }
+        _modify { Box.makeUnique(&box); yield &box.value.durationMs }
+    }
+    /// The part of that time within business hours.
+    public var businessMs: UInt64? {
+        get { box.value.businessMs }
+        _modify { Box.makeUnique(&box); yield &box.value.businessMs }
+    }
+
+    public init(
+    ) {
+        box = Box(Fields())
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "title", 4: "status", 5: "customer", 6: "is_erased", 7: "at", 8: "local_time", 9: "queue", 10: "team", 11: "agent", 12: "channel", 13: "target", 14: "is_met", 15: "rating", 16: "comment", 17: "duration_ms", 18: "business_ms"] }
+
+    /// The case. Empty if it is erased, or if the caller may not read it.
+    public var caseID: CaseID? {
+        get { CaseID(caseIDText) }
+        set { caseIDText = newValue?.description ?? "" }
+    }
 }

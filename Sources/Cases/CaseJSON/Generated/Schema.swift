@@ -28,7 +28,9 @@ enum EmailObstacle 0 EMAIL_OBSTACLE_UNSPECIFIED 1 EMAIL_OBSTACLE_NO_ADDRESS 2 EM
 enum TokenKind 0 TOKEN_KIND_UNSPECIFIED 1 TOKEN_KIND_ACCESS 2 TOKEN_KIND_NODE 3 TOKEN_KIND_SIGN_IN 4 TOKEN_KIND_SESSION
 enum ReportInterval 0 REPORT_INTERVAL_UNSPECIFIED 1 REPORT_INTERVAL_HOUR 2 REPORT_INTERVAL_DAY 3 REPORT_INTERVAL_WEEK 4 REPORT_INTERVAL_MONTH
 enum FigurePart 0 FIGURE_PART_UNSPECIFIED 1 FIGURE_PART_QUEUE 2 FIGURE_PART_TEAM 3 FIGURE_PART_AGENT 4 FIGURE_PART_CHANNEL 5 FIGURE_PART_TAG
-enum AssistedKind 0 ASSISTED_KIND_UNSPECIFIED 1 ASSISTED_KIND_ANSWERED 2 ASSISTED_KIND_RESOLVED 3 ASSISTED_KIND_HANDED_OVER 4 ASSISTED_KIND_INSERTED
+enum ReportCount 0 REPORT_COUNT_UNSPECIFIED 1 REPORT_COUNT_CREATED 2 REPORT_COUNT_RESOLVED 3 REPORT_COUNT_CLOSED 4 REPORT_COUNT_REOPENED 5 REPORT_COUNT_RESOLVED_BY_AI 6 REPORT_COUNT_FIRST_CONTACT 7 REPORT_COUNT_FIRST_RESPONSES 8 REPORT_COUNT_NO_REPLY_NEEDED 9 REPORT_COUNT_SLA_TARGETS 10 REPORT_COUNT_SLA_MET 11 REPORT_COUNT_SLA_MISSED 12 REPORT_COUNT_RATINGS 13 REPORT_COUNT_SATISFIED 14 REPORT_COUNT_DISSATISFIED 15 REPORT_COUNT_REPLIES 16 REPORT_COUNT_MISSED_CALLS 17 REPORT_COUNT_REVIEWS 18 REPORT_COUNT_UNASSIGNED 19 REPORT_COUNT_OPEN 20 REPORT_COUNT_PENDING 21 REPORT_COUNT_BACKLOG
+enum ReportTarget 0 REPORT_TARGET_UNSPECIFIED 1 REPORT_TARGET_FIRST_RESPONSE 2 REPORT_TARGET_NEXT_RESPONSE 3 REPORT_TARGET_RESOLUTION
+enum AssistedKind 0 ASSISTED_KIND_UNSPECIFIED 1 ASSISTED_KIND_ANSWERED 2 ASSISTED_KIND_RESOLVED 3 ASSISTED_KIND_HANDED_OVER 4 ASSISTED_KIND_INSERTED 5 ASSISTED_KIND_HANDLED 6 ASSISTED_KIND_WORKING 7 ASSISTED_KIND_ENDED 8 ASSISTED_KIND_ACKNOWLEDGED
 enum SubmitOutcome 0 SUBMIT_OUTCOME_UNSPECIFIED 1 SUBMIT_OUTCOME_CREATED 2 SUBMIT_OUTCOME_COMMENTED 3 SUBMIT_OUTCOME_ATTACHED 4 SUBMIT_OUTCOME_FOLLOW_UP 5 SUBMIT_OUTCOME_REFUSED 6 SUBMIT_OUTCOME_IGNORED
 enum grpc.health.v1.HealthCheckResponse.ServingStatus 0 UNKNOWN 1 SERVING 2 NOT_SERVING 3 SERVICE_UNKNOWN
 message NamedValue
@@ -153,6 +155,13 @@ message WebhookSecretResponse
 message TestWebhookResponse
 message WebhookDeliveries
 message SkipEventRequest
+message ReportRequest
+message CaseReport
+message Figures
+message Durations
+message ReportCasesRequest
+message ReportCasesResponse
+message CountedCase
 message Customer
 message CustomerEvent
 message CustomerNote
@@ -170,10 +179,6 @@ message UndoCustomerMergeRequest
 message CustomerReceipt
 message EraseCustomerRequest
 message CustomerErasure
-message ReportRequest
-message CaseReport
-message Figures
-message Durations
 message SearchRequest
 message SearchResponse
 message SearchHit
@@ -926,6 +931,89 @@ field WebhookDeliveries 3 waiting waiting uint64 plain
 field SkipEventRequest 1 idempotency_key idempotencyKey string plain
 field SkipEventRequest 2 name name string plain
 field SkipEventRequest 3 event_id eventId string plain
+field ReportRequest 1 first_day firstDay string plain
+field ReportRequest 2 last_day lastDay string plain
+field ReportRequest 3 days days uint32 plain
+field ReportRequest 4 interval interval ReportInterval plain
+field ReportRequest 5 by by FigurePart plain
+field ReportRequest 6 queue queue string plain
+field ReportRequest 7 team team string plain
+field ReportRequest 8 agent agent string plain
+field ReportRequest 9 channel channel Channel plain
+field ReportRequest 10 tag tag string plain
+field ReportRequest 11 series_by seriesBy FigurePart repeated
+field CaseReport 1 first_day firstDay string plain
+field CaseReport 2 last_day lastDay string plain
+field CaseReport 3 zone zone string plain
+field CaseReport 4 interval interval ReportInterval plain
+field CaseReport 5 total total Figures plain
+field CaseReport 6 series series Figures repeated
+field CaseReport 7 groups groups Figures repeated
+field CaseReport 8 busiest_hours busiestHours uint64 repeated
+field CaseReport 9 now now Figures plain
+field Figures 1 day day string plain
+field Figures 2 queue queue string plain
+field Figures 3 team team string plain
+field Figures 4 agent agent string plain
+field Figures 5 channel channel Channel plain
+field Figures 6 created created uint64 plain
+field Figures 7 resolved resolved uint64 plain
+field Figures 8 closed closed uint64 plain
+field Figures 9 reopened reopened uint64 plain
+field Figures 10 solved_at_once solvedAtOnce uint64 plain
+field Figures 11 surveys surveys uint64 plain
+field Figures 12 ratings ratings uint64 plain
+field Figures 13 first_answer firstAnswer Durations plain
+field Figures 14 solution solution Durations plain
+field Figures 15 promised promised uint64 plain
+field Figures 16 in_time inTime uint64 plain
+field Figures 17 waiting waiting uint64 plain
+field Figures 18 open open uint64 plain
+field Figures 19 pending pending uint64 plain
+field Figures 20 thanks thanks uint64 plain
+field Figures 21 tag tag string plain
+field Figures 22 hour hour uint32 plain
+field Figures 23 satisfied satisfied uint64 plain
+field Figures 24 replies replies uint64 plain
+field Figures 25 missed_calls missedCalls uint64 plain
+field Figures 26 reviews reviews uint64 plain
+field Figures 27 review_ratings reviewRatings uint64 plain
+field Figures 28 first_answer_business firstAnswerBusiness Durations plain
+field Figures 29 solution_business solutionBusiness Durations plain
+field Figures 190 resolved_by_ai resolvedByAi uint64 plain
+field Durations 1 count count uint64 plain
+field Durations 2 average_ms averageMs uint64 plain
+field Durations 3 median_ms medianMs uint64 plain
+field Durations 4 p90_ms p90Ms uint64 plain
+field ReportCasesRequest 1 report report ReportRequest plain
+field ReportCasesRequest 2 count count ReportCount plain
+field ReportCasesRequest 3 without_agent withoutAgent bool plain
+field ReportCasesRequest 4 weekday weekday uint32 plain
+field ReportCasesRequest 5 hour hour uint32 optional
+field ReportCasesRequest 6 occurrence occurrence uint32 plain
+field ReportCasesRequest 7 page_size pageSize uint32 plain
+field ReportCasesRequest 8 page_token pageToken string plain
+field ReportCasesResponse 1 cases cases CountedCase repeated
+field ReportCasesResponse 2 next_page_token nextPageToken string plain
+field ReportCasesResponse 3 total total uint64 plain
+field CountedCase 1 case_id caseId string plain
+field CountedCase 2 number number uint64 plain
+field CountedCase 3 title title string plain
+field CountedCase 4 status status CaseStatus plain
+field CountedCase 5 customer customer string plain
+field CountedCase 6 is_erased isErased bool plain
+field CountedCase 7 at at int64 plain
+field CountedCase 8 local_time localTime string plain
+field CountedCase 9 queue queue string plain
+field CountedCase 10 team team string plain
+field CountedCase 11 agent agent string plain
+field CountedCase 12 channel channel Channel plain
+field CountedCase 13 target target ReportTarget plain
+field CountedCase 14 is_met isMet bool plain
+field CountedCase 15 rating rating uint32 plain
+field CountedCase 16 comment comment string plain
+field CountedCase 17 duration_ms durationMs uint64 optional
+field CountedCase 18 business_ms businessMs uint64 optional
 field Customer 1 id id string plain
 field Customer 2 version version uint64 plain
 field Customer 3 name name string plain
@@ -1006,54 +1094,6 @@ field CustomerErasure 5 other_cases otherCases string repeated
 field CustomerErasure 6 mailboxes mailboxes string repeated
 field CustomerErasure 7 has_backup hasBackup bool plain
 field CustomerErasure 8 requesters requesters string repeated
-field ReportRequest 1 first_day firstDay string plain
-field ReportRequest 2 last_day lastDay string plain
-field ReportRequest 3 days days uint32 plain
-field ReportRequest 4 interval interval ReportInterval plain
-field ReportRequest 5 by by FigurePart plain
-field ReportRequest 6 queue queue string plain
-field ReportRequest 7 team team string plain
-field ReportRequest 8 agent agent string plain
-field ReportRequest 9 channel channel Channel plain
-field ReportRequest 10 tag tag string plain
-field ReportRequest 11 series_by seriesBy FigurePart repeated
-field CaseReport 1 first_day firstDay string plain
-field CaseReport 2 last_day lastDay string plain
-field CaseReport 3 zone zone string plain
-field CaseReport 4 interval interval ReportInterval plain
-field CaseReport 5 total total Figures plain
-field CaseReport 6 series series Figures repeated
-field CaseReport 7 groups groups Figures repeated
-field CaseReport 8 busiest_hours busiestHours uint64 repeated
-field CaseReport 9 now now Figures plain
-field Figures 1 day day string plain
-field Figures 2 queue queue string plain
-field Figures 3 team team string plain
-field Figures 4 agent agent string plain
-field Figures 5 channel channel Channel plain
-field Figures 6 created created uint64 plain
-field Figures 7 resolved resolved uint64 plain
-field Figures 8 closed closed uint64 plain
-field Figures 9 reopened reopened uint64 plain
-field Figures 10 solved_at_once solvedAtOnce uint64 plain
-field Figures 11 surveys surveys uint64 plain
-field Figures 12 ratings ratings uint64 plain
-field Figures 13 first_answer firstAnswer Durations plain
-field Figures 14 solution solution Durations plain
-field Figures 15 promised promised uint64 plain
-field Figures 16 in_time inTime uint64 plain
-field Figures 17 waiting waiting uint64 plain
-field Figures 18 open open uint64 plain
-field Figures 19 pending pending uint64 plain
-field Figures 20 thanks thanks uint64 plain
-field Figures 21 tag tag string plain
-field Figures 22 hour hour uint32 plain
-field Figures 23 satisfied satisfied uint64 plain
-field Figures 190 resolved_by_ai resolvedByAi uint64 plain
-field Durations 1 count count uint64 plain
-field Durations 2 average_ms averageMs uint64 plain
-field Durations 3 median_ms medianMs uint64 plain
-field Durations 4 p90_ms p90Ms uint64 plain
 field SearchRequest 1 query query string plain
 field SearchRequest 2 page_size pageSize uint32 plain
 field SearchRequest 3 page_token pageToken string plain
@@ -1780,6 +1820,7 @@ method /casecluster.v1.Cases/Search SearchRequest SearchResponse
 method /casecluster.v1.Cases/Count CountRequest CountResponse
 method /casecluster.v1.Cases/Desk DeskRequest DeskResponse
 method /casecluster.v1.Cases/Report ReportRequest CaseReport
+method /casecluster.v1.Cases/ReportCases ReportCasesRequest ReportCasesResponse
 method /casecluster.v1.Cases/History HistoryRequest HistoryResponse
 method /casecluster.v1.Cases/Look GetRequest LookersResponse
 method /casecluster.v1.Cases/MarkSeen MarkSeenRequest ChatResponse

@@ -143,6 +143,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var assistance: Assistance?
         internal var schedule: ReplySchedule?
         internal var milestones: [Milestone]
+        internal var backlogSince: Timestamp?
         internal var mentions: [MentionRecord]
 
         internal init(
@@ -233,6 +234,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             assistance: Assistance? = nil,
             schedule: ReplySchedule? = nil,
             milestones: [Milestone] = [],
+            backlogSince: Timestamp? = nil,
             mentions: [MentionRecord] = []
         ) {
             self.id = id
@@ -322,6 +324,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.assistance = assistance
             self.schedule = schedule
             self.milestones = milestones
+            self.backlogSince = backlogSince
             self.mentions = mentions
         }
 
@@ -329,6 +332,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             writer.plain(310, self.isWithSupervisor)
             writer.repeated(240, self.mentions)
             writer.plain(232, self.isSurveyOutdated)
+            writer.optional(215, self.backlogSince)
             writer.repeated(191, self.milestones)
             writer.optional(190, self.assistance)
             writer.plain(171, self.hasAIAnswer)
@@ -502,6 +506,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.hasAIAnswer = try reader.plain(171)
             self.assistance = try reader.optional(190)
             self.milestones = try reader.repeated(191)
+            self.backlogSince = try reader.optional(215)
             self.isSurveyOutdated = try reader.plain(232)
             self.mentions = try reader.repeated(240)
             self.isWithSupervisor = try reader.plain(310)
@@ -595,6 +600,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.assistance == right.assistance else { return false }
             guard left.schedule == right.schedule else { return false }
             guard left.milestones == right.milestones else { return false }
+            guard left.backlogSince == right.backlogSince else { return false }
             guard left.mentions == right.mentions else { return false }
             return true
         }
@@ -1057,11 +1063,16 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.schedule }
         _modify { Box.makeUnique(&box); yield &box.value.schedule }
     }
-    /// The facts by which the statistics count the case, at most one of each kind. Empty if the case
-    /// is a sample, or is erased.
+    /// The facts by which the statistics count the case, at most one of each kind but missed calls.
+    /// Empty if the case is a sample, or is erased.
     package var milestones: [Milestone] {
         get { box.value.milestones }
         _modify { Box.makeUnique(&box); yield &box.value.milestones }
+    }
+    /// The time at which the live case got its status, owner and queue. Nil if that was its creation.
+    package var backlogSince: Timestamp? {
+        get { box.value.backlogSince }
+        _modify { Box.makeUnique(&box); yield &box.value.backlogSince }
     }
     /// The unread @mentions, oldest first: one for each person, at most `CaseLimits.mentionsMax`.
     package var mentions: [MentionRecord] {
@@ -1157,9 +1168,10 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         assistance: Assistance? = nil,
         schedule: ReplySchedule? = nil,
         milestones: [Milestone] = [],
+        backlogSince: Timestamp? = nil,
         mentions: [MentionRecord] = []
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, isSurveyOutdated: isSurveyOutdated, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, isSurveyOutdated: isSurveyOutdated, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -1384,6 +1396,14 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
         case furtherContact = 13
         /// The case is no matter of its own: it was merged (value 1), or was only a thank-you.
         case setAside = 14
+        /// The latest review. `value` is its rating.
+        case reviewed = 15
+        /// `value` is the number of the case's earlier missed calls.
+        case missedCall = 16
+        /// A person's message to the customer. Only a `CountedFact` has this kind and the next.
+        case replied = 17
+        /// A stay in one backlog, which ends at `at`. `value` is the raw value of the status.
+        case stay = 18
 
         package var label: String {
             switch self {
@@ -1401,6 +1421,10 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
             case .leftBacklog: "left-backlog"
             case .furtherContact: "further-contact"
             case .setAside: "set-aside"
+            case .reviewed: "reviewed"
+            case .missedCall: "missed-call"
+            case .replied: "replied"
+            case .stay: "stay"
             }
         }
     }
@@ -1411,6 +1435,8 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
     package var team: TeamID
     package var agent: PrincipalID?
     package var value: UInt8
+    /// For a first response or a resolution, the time since the creation in which the queue was closed.
+    package var closedTime: TimeSpan
 
     package init(
         kind: Milestone.Kind,
@@ -1418,7 +1444,8 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
         queue: QueueID,
         team: TeamID,
         agent: PrincipalID? = nil,
-        value: UInt8
+        value: UInt8,
+        closedTime: TimeSpan = .seconds(0)
     ) {
         self.kind = kind
         self.at = at
@@ -1426,9 +1453,11 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
         self.team = team
         self.agent = agent
         self.value = value
+        self.closedTime = closedTime
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.closedTime)
         writer.plain(6, self.value)
         writer.optional(5, self.agent)
         writer.plain(4, self.team)
@@ -1444,6 +1473,7 @@ package struct Milestone: Hashable, Sendable, ProtoMessage {
         self.team = try reader.plain(4)
         self.agent = try reader.optional(5)
         self.value = try reader.plain(6)
+        self.closedTime = try reader.plain(7)
     }
 }
 

@@ -1253,6 +1253,12 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         internal var dissatisfied: UInt64
         internal var satisfied: UInt64
         internal var arrivals: [Int64]
+        internal var replies: UInt64
+        internal var missedCalls: UInt64
+        internal var reviews: UInt64
+        internal var reviewRatings: UInt64
+        internal var firstAnswerBusiness: DurationSketch
+        internal var solutionBusiness: DurationSketch
 
         internal init(
             created: Int64 = 0,
@@ -1271,7 +1277,13 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             resolvedByAI: UInt64 = 0,
             dissatisfied: UInt64 = 0,
             satisfied: UInt64 = 0,
-            arrivals: [Int64] = []
+            arrivals: [Int64] = [],
+            replies: UInt64 = 0,
+            missedCalls: UInt64 = 0,
+            reviews: UInt64 = 0,
+            reviewRatings: UInt64 = 0,
+            firstAnswerBusiness: DurationSketch = DurationSketch(),
+            solutionBusiness: DurationSketch = DurationSketch()
         ) {
             self.created = created
             self.resolved = resolved
@@ -1290,9 +1302,21 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.dissatisfied = dissatisfied
             self.satisfied = satisfied
             self.arrivals = arrivals
+            self.replies = replies
+            self.missedCalls = missedCalls
+            self.reviews = reviews
+            self.reviewRatings = reviewRatings
+            self.firstAnswerBusiness = firstAnswerBusiness
+            self.solutionBusiness = solutionBusiness
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(220, self.solutionBusiness)
+            writer.plain(219, self.firstAnswerBusiness)
+            writer.plain(218, self.reviewRatings)
+            writer.plain(217, self.reviews)
+            writer.plain(216, self.missedCalls)
+            writer.plain(215, self.replies)
             writer.repeated(193, self.arrivals)
             writer.plain(192, self.satisfied)
             writer.plain(191, self.dissatisfied)
@@ -1330,6 +1354,12 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.dissatisfied = try reader.plain(191)
             self.satisfied = try reader.plain(192)
             self.arrivals = try reader.repeated(193)
+            self.replies = try reader.plain(215)
+            self.missedCalls = try reader.plain(216)
+            self.reviews = try reader.plain(217)
+            self.reviewRatings = try reader.plain(218)
+            self.firstAnswerBusiness = try reader.plain(219)
+            self.solutionBusiness = try reader.plain(220)
         }
     }
 
@@ -1410,6 +1440,30 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         get { box.value.arrivals }
         _modify { Box.makeUnique(&box); yield &box.value.arrivals }
     }
+    package var replies: UInt64 {
+        get { box.value.replies }
+        _modify { Box.makeUnique(&box); yield &box.value.replies }
+    }
+    package var missedCalls: UInt64 {
+        get { box.value.missedCalls }
+        _modify { Box.makeUnique(&box); yield &box.value.missedCalls }
+    }
+    package var reviews: UInt64 {
+        get { box.value.reviews }
+        _modify { Box.makeUnique(&box); yield &box.value.reviews }
+    }
+    package var reviewRatings: UInt64 {
+        get { box.value.reviewRatings }
+        _modify { Box.makeUnique(&box); yield &box.value.reviewRatings }
+    }
+    package var firstAnswerBusiness: DurationSketch {
+        get { box.value.firstAnswerBusiness }
+        _modify { Box.makeUnique(&box); yield &box.value.firstAnswerBusiness }
+    }
+    package var solutionBusiness: DurationSketch {
+        get { box.value.solutionBusiness }
+        _modify { Box.makeUnique(&box); yield &box.value.solutionBusiness }
+    }
 
     package init(
         created: Int64 = 0,
@@ -1428,9 +1482,15 @@ package struct CaseStatistics: Hashable, Sendable, ProtoMessage, CustomReflectab
         resolvedByAI: UInt64 = 0,
         dissatisfied: UInt64 = 0,
         satisfied: UInt64 = 0,
-        arrivals: [Int64] = []
+        arrivals: [Int64] = [],
+        replies: UInt64 = 0,
+        missedCalls: UInt64 = 0,
+        reviews: UInt64 = 0,
+        reviewRatings: UInt64 = 0,
+        firstAnswerBusiness: DurationSketch = DurationSketch(),
+        solutionBusiness: DurationSketch = DurationSketch()
     ) {
-        box = Box(Fields(created: created, resolved: resolved, closed: closed, reopened: reopened, solvedAtOnce: solvedAtOnce, thanks: thanks, surveys: surveys, ratings: ratings, promised: promised, inTime: inTime, firstAnswer: firstAnswer, solution: solution, backlog: backlog, resolvedByAI: resolvedByAI, dissatisfied: dissatisfied, satisfied: satisfied, arrivals: arrivals))
+        box = Box(Fields(created: created, resolved: resolved, closed: closed, reopened: reopened, solvedAtOnce: solvedAtOnce, thanks: thanks, surveys: surveys, ratings: ratings, promised: promised, inTime: inTime, firstAnswer: firstAnswer, solution: solution, backlog: backlog, resolvedByAI: resolvedByAI, dissatisfied: dissatisfied, satisfied: satisfied, arrivals: arrivals, replies: replies, missedCalls: missedCalls, reviews: reviews, reviewRatings: reviewRatings, firstAnswerBusiness: firstAnswerBusiness, solutionBusiness: solutionBusiness))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

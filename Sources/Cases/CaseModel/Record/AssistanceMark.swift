@@ -18,6 +18,8 @@ package struct AssistanceMark: Hashable, Sendable {
         case unanswered
         /// The acknowledgement offered articles, and the customer has not said that they helped.
         case acknowledged
+        /// An AI agent has the case.
+        case working
     }
 
     package var kind: Kind
@@ -30,11 +32,6 @@ package struct AssistanceMark: Hashable, Sendable {
     /// The reason that the mark counts, if it counts one.
     package var reason: HandOverReason? {
         kind == .reason ? UInt8(name).flatMap(HandOverReason.init(rawValue:)) : nil
-    }
-
-    /// True if the cases with this mark can be listed. The other marks are only counted.
-    package var isListed: Bool {
-        [.answered, .resolved, .handedOver, .reason, .inserted, .unanswered].contains(kind)
     }
 
     /// Returns the day under which a case's marks are counted: that of its ID, in UTC.
@@ -61,7 +58,8 @@ extension CaseRecord {
         case .handedOver: add(.handedOver, assistance.offered)
         case .ended: add(.ended)
         case .acknowledged: add(.acknowledged)
-        case .working, nil: break
+        case .working: add(.working)
+        case nil: break
         }
         if let reason = assistance.handOver { marks.append(AssistanceMark(reason)) }
         if assistance.isUnanswered { add(.unanswered) }

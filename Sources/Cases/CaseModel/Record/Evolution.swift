@@ -468,7 +468,7 @@ extension CaseRecord {
         review = nil
         calls = nil
         assistance = nil
-        milestones = []
+        (milestones, backlogSince) = ([], nil)
         schedule = nil
         senders = []
         lastMessage = nil

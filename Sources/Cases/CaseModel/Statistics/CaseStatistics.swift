@@ -39,6 +39,12 @@ extension CaseStatistics {
         dissatisfied &+= other.dissatisfied &* factor
         promised &+= other.promised &* factor
         inTime &+= other.inTime &* factor
+        replies &+= other.replies &* factor
+        missedCalls &+= other.missedCalls &* factor
+        reviews &+= other.reviews &* factor
+        reviewRatings &+= other.reviewRatings &* factor
+        firstAnswerBusiness.add(other.firstAnswerBusiness, times: times)
+        solutionBusiness.add(other.solutionBusiness, times: times)
         firstAnswer.add(other.firstAnswer, times: times)
         solution.add(other.solution, times: times)
         backlog.add(other.backlog, times: times)
@@ -95,6 +101,17 @@ package struct StatisticsKey: Hashable, Comparable, Sendable {
 }
 
 extension StatisticsKey {
+    /// The row in which a milestone of a case counts, whatever its tags.
+    init(_ milestone: Milestone, channel: CaseChannel) {
+        self.init(
+            quarter: milestone.at.rawValue / Self.quarterMilliseconds,
+            queue: milestone.queue,
+            team: milestone.team,
+            agent: milestone.agent,
+            channel: channel
+        )
+    }
+
     init(_ record: CaseRecord, agent: PrincipalID?, at: Timestamp) {
         self.init(
             quarter: at.rawValue / Self.quarterMilliseconds,

@@ -4,17 +4,32 @@ import Primitives
 // contribution and subtracts the old one, so reopening, tagging, merging and spam need no rules of
 // their own, and no count can fall below 0.
 
+/// The effect of one command on the reports. The counts and the facts behind them change together,
+/// so each count equals the length of its list.
+package struct Contribution {
+    package var statistics: [StatisticsKey: CaseStatistics] = [:]
+    /// The facts that count no more. They go before `added` comes.
+    package var removed: [CountedFact] = []
+    package var added: [CountedFact] = []
+}
+
 extension CaseStep {
     /// Returns how this command changes the statistics. `before` is the case before the command.
     package func statistics(after before: CaseRecord?) -> [StatisticsKey: CaseStatistics] {
+        contribution(after: before).statistics
+    }
+
+    /// Returns how this command changes the reports. `before` is the case before the command.
+    package func contribution(after before: CaseRecord?) -> Contribution {
+        var found = Contribution()
         // A sample leaves no trace in the statistics, which erasing it would not correct.
-        if record.isSample { return [:] }
+        if record.isSample { return found }
+        countReply(after: before, in: &found)
         if audit.action == .comment, audit.before == nil, events.count == 1,
             record.milestones == before?.milestones
         {
-            return [:]
+            return found
         }
-        var found: [StatisticsKey: CaseStatistics] = [:]
         let (old, new) = (before?.counted ?? [], record.counted)
         let (oldTags, newTags) = (before?.tagKeys ?? [], record.tagKeys)
         // Erasure leaves the numbers as they were reported. Tags are content, so they go.
@@ -27,29 +42,45 @@ extension CaseStep {
             let kept = old.contains(milestone) ? oldRows : []
             record.count(milestone, under: newRows.filter { !kept.contains($0) }, 1, in: &found)
         }
-        before?.countBacklogOfTags(-1, in: &found)
-        record.countBacklogOfTags(1, in: &found)
+        before?.countBacklogOfTags(-1, in: &found.statistics)
+        record.countBacklogOfTags(1, in: &found.statistics)
         countBacklog(after: before, in: &found)
         let nothing = CaseStatistics()
-        return found.filter { $0.value != nothing }
+        found.statistics = found.statistics.filter { $0.value != nothing }
+        return found
+    }
+
+    /// Counts a person's message to the customer. The record does not keep it, so it is never
+    /// withdrawn, and can't follow the case's tags.
+    private func countReply(after before: CaseRecord?, in found: inout Contribution) {
+        guard audit.role.isPerson, record.answers > before?.answers ?? 0,
+            events.contains(where: \.isPublicText)
+        else { return }
+        let reply = record.milestone(.replied, by: audit.actor)
+        found.statistics[StatisticsKey(reply, channel: record.channel)] = CaseStatistics(replies: 1)
+        found.added.append(CountedFact(reply, of: record, serial: record.version))
     }
 
     /// Counts the case's move between backlogs. A past backlog stays as it was.
-    private func countBacklog(
-        after before: CaseRecord?,
-        in found: inout [StatisticsKey: CaseStatistics]
-    ) {
+    private func countBacklog(after before: CaseRecord?, in found: inout Contribution) {
         guard !record.isInSameBacklog(as: before) else { return }
         for (record, change) in [(before, Int64(-1)), (record, 1)] {
             guard let record, record.status.isLive else { continue }
             var key = StatisticsKey(record, agent: record.owner, at: self.record.updatedAt)
             for quarter in [key.quarter, StatisticsKey.now] {
                 key.quarter = quarter
-                found[key, default: CaseStatistics()].backlog.add(
+                found.statistics[key, default: CaseStatistics()].backlog.add(
                     Backlog(record.status, count: change)
                 )
             }
         }
+        // A backlog is counted only between two quarters, so most short stays are in none.
+        let length = StatisticsKey.quarterMilliseconds
+        guard var stay = before?.presentStay,
+            stay.since.rawValue / length < record.updatedAt.rawValue / length
+        else { return }
+        stay.milestone.at = record.updatedAt
+        found.added.append(stay)
     }
 }
 
@@ -59,64 +90,101 @@ extension CaseRecord {
         // An answered case stays, or its owner could remove a bad result by calling it spam.
         if spam != nil, milestones[.firstResponse] == nil { return [] }
         guard let aside = milestones[.setAside] else { return milestones }
-        return aside.value == 1 ? [] : milestones.filter { $0.kind == .thanked }
+        return milestones.filter {
+            $0.kind == .missedCall || $0.kind == .reviewed
+                || $0.kind == .thanked && aside.value == 0
+        }
     }
 
     fileprivate var tagKeys: [[UInt8]] { tags.map { Array($0.utf8) } }
 
-    fileprivate func isInSameBacklog(as other: CaseRecord?) -> Bool {
+    func isInSameBacklog(as other: CaseRecord?) -> Bool {
         status == other?.status && owner == other?.owner && queue == other?.queue
             && team == other?.team
     }
 
-    private func key(of milestone: Milestone) -> StatisticsKey {
-        var key = StatisticsKey(self, agent: milestone.agent, at: milestone.at)
-        (key.queue, key.team) = (milestone.queue, milestone.team)
-        return key
+    /// The case's stay in the backlog in which it is now, if any.
+    package var presentStay: CountedFact? {
+        guard status.isLive, !isSample else { return nil }
+        let place = milestone(.stay, by: owner, status.rawValue)
+        var stay = CountedFact(place, of: self, serial: version)
+        (stay.since, stay.milestone.at) = (backlogSince ?? createdAt, .distantFuture)
+        return stay
     }
 
+    /// The case's one stay in its tags' backlogs, from its creation until it left the backlog. A tag
+    /// can be added late or be erased, so unlike other backlogs these follow from the record.
+    package var stayUnderTags: CountedFact? {
+        guard !tags.isEmpty, counted[.created] != nil else { return nil }
+        var stay =
+            milestones[.leftBacklog].map { CountedFact($0, of: self, serial: 0) } ?? presentStay
+        stay?.milestone.kind = .stay
+        stay?.since = createdAt
+        return stay
+    }
+
+    /// Returns the time from the creation to a milestone, and the part of it in business hours.
+    package func times(until milestone: Milestone) -> (calendar: TimeSpan, business: TimeSpan) {
+        let time = milestone.at - createdAt
+        return (time, TimeSpan(milliseconds: time.milliseconds - milestone.closedTime.milliseconds))
+    }
+
+    /// Adds a milestone to the rows of `tags`, or subtracts it. The empty tag stands for all cases.
     fileprivate func count(
         _ milestone: Milestone,
         under tags: [[UInt8]],
         _ times: Int64,
-        in found: inout [StatisticsKey: CaseStatistics]
+        in found: inout Contribution
     ) {
-        guard !tags.isEmpty else { return }
+        guard !tags.isEmpty, let more = statistics(of: milestone) else { return }
+        var key = StatisticsKey(milestone, channel: channel)
+        for tag in tags {
+            key.tag = tag
+            found.statistics[key, default: CaseStatistics()].add(more, times: times)
+        }
+        guard tags.contains(where: \.isEmpty) else { return }
+        let fact = CountedFact(milestone, of: self, serial: UInt64(milestone.value))
+        if times > 0 { found.added.append(fact) } else { found.removed.append(fact) }
+    }
+
+    private func statistics(of milestone: Milestone) -> CaseStatistics? {
         var more = CaseStatistics()
         switch milestone.kind {
         case .created: more.created = 1
-        case .firstResponse: more.firstAnswer = DurationSketch(milestone.at - createdAt)
+        case .firstResponse:
+            let (calendar, business) = times(until: milestone)
+            more.firstAnswer = DurationSketch(calendar)
+            more.firstAnswerBusiness = DurationSketch(business)
         case .resolved:
+            let (calendar, business) = times(until: milestone)
             (more.resolved, more.solvedAtOnce) = (1, UInt64(milestone.value))
-            more.solution = DurationSketch(milestone.at - createdAt)
+            more.solution = DurationSketch(calendar)
+            more.solutionBusiness = DurationSketch(business)
         case .resolvedByAIAgent: more.resolvedByAI = 1
         case .reopened: more.reopened = 1
         case .closed: more.closed = 1
         case .rated: more.add(rating: milestone.value)
+        case .reviewed: (more.reviews, more.reviewRatings) = (1, UInt64(milestone.value))
+        case .missedCall: more.missedCalls = 1
         case .thanked: more.thanks = 1
         case .firstResponseTarget, .nextResponseTarget, .resolutionTarget:
             (more.promised, more.inTime) = (1, UInt64(milestone.value))
-        case .leftBacklog, .furtherContact, .setAside: return
+        case .leftBacklog, .furtherContact, .setAside, .replied, .stay: return nil
         }
-        var key = key(of: milestone)
-        for tag in tags {
-            key.tag = tag
-            found[key, default: CaseStatistics()].add(more, times: times)
-        }
+        return more
     }
 
-    /// Counts the case in its tags' backlogs, from its creation until it left the backlog. A tag can
-    /// be added late or be erased, so unlike other backlogs these follow from the record.
     fileprivate func countBacklogOfTags(
         _ times: Int64,
         in found: inout [StatisticsKey: CaseStatistics]
     ) {
-        guard !tags.isEmpty, counted[.created] != nil else { return }
-        let left = milestones[.leftBacklog]
-        let last = left.flatMap { CaseStatus(rawValue: $0.value) } ?? status
-        var key = left.map(key(of:)) ?? StatisticsKey(self, agent: owner, at: updatedAt)
-        let start = createdAt.rawValue / StatisticsKey.quarterMilliseconds
-        let end = left == nil ? (StatisticsKey.now, times) : (key.quarter, -times)
+        guard let stay = stayUnderTags, let last = CaseStatus(rawValue: stay.milestone.value) else {
+            return
+        }
+        var key = StatisticsKey(stay.milestone, channel: channel)
+        let start = stay.since.rawValue / StatisticsKey.quarterMilliseconds
+        let isOver = stay.milestone.at != .distantFuture
+        let end = isOver ? (key.quarter, -times) : (StatisticsKey.now, times)
         for (quarter, change) in [(start, times), end] {
             for tag in tagKeys {
                 (key.quarter, key.tag) = (quarter, tag)

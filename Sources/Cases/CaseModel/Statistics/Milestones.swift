@@ -8,6 +8,9 @@ extension [Milestone] {
 }
 
 extension CaseRecord {
+    /// The most missed calls that count for one case, so that a caller can't make its record grow.
+    private static let missedCallsMax = 32
+
     var hasClocks: Bool { answerClock != nil || solutionClock != nil }
 
     /// Updates `milestones` after a command's events have been applied to `before`.
@@ -28,7 +31,10 @@ extension CaseRecord {
         guard !milestones.isEmpty else { return }
         // An answered phone call is an answer of the agent who spoke, not of the phone system.
         let responder = actor.role.isStaff ? actor.id : events.lazy.compactMap(\.callAgent).first
-        if before.answers == 0, answers > 0 { reach(.firstResponse, by: responder) }
+        let hours = service[queue]?.hours
+        if before.answers == 0, answers > 0 {
+            reach(.firstResponse, by: responder, closedTime: closedTime(hours))
+        }
         if milestones[.furtherContact] == nil,
             isFurtherContact(events, since: before, action, by: actor)
         {
@@ -41,9 +47,15 @@ extension CaseRecord {
         if isSetAside || isSilent && milestones[.resolved] != nil, milestones[.thanked] == nil {
             reach(.thanked, by: actor.id)
         }
-        if let survey, before.survey == nil { reach(.rated, by: owner, survey.rating) }
+        if let rating = survey?.rating, rating != before.survey?.rating {
+            reach(.rated, by: owner, rating)
+        }
+        if action == .review, let mark = review?.mark {
+            reach(.reviewed, by: owner, UInt8(clamping: mark))
+        }
+        if calls != nil { recordMissedCalls(events, since: before) }
         recordStatus(since: before, action, isSetAside: isSetAside)
-        let isResolution = recordResolution(since: before, action)
+        let isResolution = recordResolution(since: before, action, hours)
         let target: Milestone.Kind =
             before.answers == 0 ? .firstResponseTarget : .nextResponseTarget
         record(target, of: .answer, isDone: answers > before.answers, by: responder, since: before)
@@ -55,6 +67,26 @@ extension CaseRecord {
             workTime.milliseconds > limit.milliseconds
         {
             reach(.resolutionTarget, by: owner, 0)
+        }
+    }
+
+    /// Returns how long the queue has been closed since the case's creation.
+    private func closedTime(_ hours: OpeningHours?) -> TimeSpan {
+        guard let open = hours?.time(from: createdAt, to: updatedAt) else { return .seconds(0) }
+        return TimeSpan(milliseconds: (updatedAt - createdAt).milliseconds - open.milliseconds)
+    }
+
+    /// Counts the calls that have become missed. An answer that is reported late withdraws one.
+    private mutating func recordMissedCalls(_ events: [CaseEvent], since before: CaseRecord) {
+        for case .callChanged(let change) in events {
+            let wasMissed = before.calls?[change.call.id]?.isMissed == true
+            guard change.call.isMissed != wasMissed else { continue }
+            let count = milestones.count { $0.kind == .missedCall }
+            if wasMissed {
+                milestones.removeAll { $0.kind == .missedCall && Int($0.value) == count - 1 }
+            } else if count < Self.missedCallsMax {
+                milestones.append(milestone(.missedCall, by: nil, UInt8(count)))
+            }
         }
     }
 
@@ -85,6 +117,9 @@ extension CaseRecord {
         _ action: ActionName,
         isSetAside: Bool
     ) {
+        if !isInSameBacklog(as: before) {
+            backlogSince = status.isLive && before.version > 0 ? updatedAt : nil
+        }
         if status.isLive {
             withdraw(.leftBacklog)
             withdraw(.setAside)
@@ -101,7 +136,11 @@ extension CaseRecord {
     }
 
     /// Withdraws a resolution that no longer stands. Returns true if the command is a new one.
-    private mutating func recordResolution(since before: CaseRecord, _ action: ActionName) -> Bool {
+    private mutating func recordResolution(
+        since before: CaseRecord,
+        _ action: ActionName,
+        _ hours: OpeningHours?
+    ) -> Bool {
         // A customer's reply may be only a thank-you, so the resolution stands until staff answer.
         let isUndone = status.isLive && (!isSolutionAnswered || answers > before.answers)
         if isUndone || reopenCount > before.reopenCount {
@@ -119,7 +158,7 @@ extension CaseRecord {
         let isAtOnce =
             (answers > 0 || hasSpoken) && reopenCount == 0 && !wasHandedOn
             && milestones[.furtherContact] == nil
-        reach(.resolved, by: owner, isAtOnce ? 1 : 0)
+        reach(.resolved, by: owner, isAtOnce ? 1 : 0, closedTime: closedTime(hours))
         return true
     }
 
@@ -136,26 +175,31 @@ extension CaseRecord {
         else { return }
         if isDone, updatedAt <= running.dueAt {
             if milestones[target] == nil { reach(target, by: agent, 1) }
-        } else if isDone {
-            reach(target, by: agent, 0)
-        } else if clock(goal)?.stage == .late {
-            reach(target, by: owner, 0)
+        } else if isDone || clock(goal)?.stage == .late {
+            // The timer may fire long after the deadline, as after an outage.
+            var miss = milestone(target, by: isDone ? agent : owner, 0)
+            miss.at = max(createdAt, min(running.dueAt, updatedAt))
+            withdraw(target)
+            milestones.append(miss)
         }
     }
 
-    private mutating func reach(_ kind: Milestone.Kind, by agent: PrincipalID?, _ value: UInt8 = 0)
+    /// Returns a milestone at the case's latest change, in its present queue.
+    func milestone(_ kind: Milestone.Kind, by agent: PrincipalID?, _ value: UInt8 = 0) -> Milestone
     {
+        Milestone(kind: kind, at: updatedAt, queue: queue, team: team, agent: agent, value: value)
+    }
+
+    private mutating func reach(
+        _ kind: Milestone.Kind,
+        by agent: PrincipalID?,
+        _ value: UInt8 = 0,
+        closedTime: TimeSpan = .seconds(0)
+    ) {
+        var reached = milestone(kind, by: agent, value)
+        reached.closedTime = closedTime
         withdraw(kind)
-        milestones.append(
-            Milestone(
-                kind: kind,
-                at: updatedAt,
-                queue: queue,
-                team: team,
-                agent: agent,
-                value: value
-            )
-        )
+        milestones.append(reached)
     }
 
     /// Adds a milestone that is counted in no row, and so needs no names.
@@ -171,6 +215,10 @@ extension CaseRecord {
             milestones.remove(at: index)
         }
     }
+}
+
+extension PhoneCallRecord {
+    fileprivate var isMissed: Bool { !isOutbound && state == .missed }
 }
 
 extension CaseEvent {

@@ -684,6 +684,50 @@ package struct StatisticsGroup: Hashable, Sendable, ProtoMessage {
     }
 }
 
+/// Selects a page of the facts behind one count of the statistics.
+package struct CountedQuery: Hashable, Sendable, ProtoMessage {
+    package var count: ReportCount
+    /// The start and the end of each stretch of time, ascending, in quarter hours since 1970. A backlog
+    /// is that at the last end.
+    package var bounds: [Int64]
+    /// The values that a fact must have; `period` is ignored.
+    package var filter: StatisticsGroup
+    /// The `CountedFact.sortKey` of the previous page's last fact, or empty.
+    package var after: [Int64]
+    /// The page size, clamped to 1...`StoreLimits.readPageMax`.
+    package var limit: Int
+
+    package init(
+        count: ReportCount,
+        bounds: [Int64] = [],
+        filter: StatisticsGroup = StatisticsGroup(),
+        after: [Int64] = [],
+        limit: Int = 50
+    ) {
+        self.count = count
+        self.bounds = bounds
+        self.filter = filter
+        self.after = after
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.limit)
+        writer.repeated(4, self.after)
+        writer.plain(3, self.filter)
+        writer.repeated(2, self.bounds)
+        writer.plain(1, self.count)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.count = try reader.plain(1)
+        self.bounds = try reader.repeated(2)
+        self.filter = try reader.plain(3)
+        self.after = try reader.repeated(4)
+        self.limit = try reader.plain(5)
+    }
+}
+
 /// A message, an attachment or words that have been redacted.
 package struct PastRedaction: Hashable, Sendable, ProtoMessage {
     package var caseID: CaseID

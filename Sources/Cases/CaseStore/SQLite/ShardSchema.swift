@@ -262,9 +262,15 @@ enum ShardSchema {
             PRIMARY KEY (dimensions, span, quarter, queue, team, agent, channel, tag)
         ) WITHOUT ROWID;
         CREATE TABLE figure_marks (
-            id INTEGER PRIMARY KEY CHECK (id = 1), kept_from INTEGER NOT NULL,
-            summed_until INTEGER NOT NULL
+            id INTEGER PRIMARY KEY CHECK (id = 1), summed_until INTEGER NOT NULL
         );
+        -- The list behind a count would otherwise read every case, and a past backlog every history.
+        CREATE TABLE counted (
+            kind INTEGER NOT NULL, at INTEGER NOT NULL, case_id INTEGER NOT NULL,
+            serial INTEGER NOT NULL, value INTEGER NOT NULL, queue TEXT NOT NULL,
+            team TEXT NOT NULL, agent TEXT NOT NULL, channel INTEGER NOT NULL,
+            since INTEGER NOT NULL, PRIMARY KEY (kind, at, case_id, serial)
+        ) WITHOUT ROWID;
         """
 
     /// The tables in the order in which a checksum visits them, each with the key that orders its rows.
@@ -284,6 +290,6 @@ enum ShardSchema {
         ("redactions", "position"),
         ("assisted", "kind, name, id"), ("assisted_counts", "day, kind, name"),
         ("figures", "dimensions, span, quarter, queue, team, agent, channel, tag"),
-        ("figure_marks", "id"),
+        ("figure_marks", "id"), ("counted", "kind, at, case_id, serial"),
     ]
 }

@@ -28,7 +28,6 @@ extension ShardWriter {
     ) throws(StoreError) {
         var sums = Sums(repeating: [:], count: StatisticsLevel.sums.count)
         for (key, more) in rows.sorted(by: { $0.key < $1.key }) {
-            if key.quarter < marks.keptFrom { continue }
             let level: StatisticsLevel = key.tag.isEmpty ? .quarters : .quartersOfTags
             try table.add(more, key, at: level)
             guard key.quarter < marks.summedUntil else { continue }
@@ -76,18 +75,6 @@ extension ShardWriter {
         marks.summedUntil = quarters.upperBound + 1
         try marks.save(sql)
         memory.statisticsMarks = marks
-    }
-
-    /// Removes statistics that are too old to be queried.
-    func removeStatistics(before quarter: Int64) throws(StoreError) {
-        // Sums go whole, so that each equals its quarters.
-        let end = quarter - quarter % StatisticsLevel.spanMax
-        memory.statisticsMarks.keptFrom = max(memory.statisticsMarks.keptFrom, end)
-        try memory.statisticsMarks.save(sql)
-        let delete = "DELETE FROM figures WHERE dimensions = ? AND span = ? AND quarter < ?"
-        for level in StatisticsLevel.sums + [.quarters, .quartersOfTags] {
-            try sql.run(delete, level.dimensions.rawValue, level.span, end)
-        }
     }
 
     private static func add(_ more: CaseStatistics, _ key: StatisticsKey, to sums: inout Sums) {

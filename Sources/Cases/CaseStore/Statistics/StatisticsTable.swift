@@ -2,21 +2,17 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// The quarters between which a shard has sums of its statistics.
+/// The quarter up to which a shard has sums of its statistics.
 struct StatisticsMarks {
-    /// Older rows have expired, and changes to them are dropped.
-    var keptFrom: Int64 = 0
     /// The first quarter that no sum includes.
-    var summedUntil: Int64 = 0
+    var summedUntil: Int64
 
     init(loading sql: SQLConnection) throws(StoreError) {
-        let select = "SELECT kept_from, summed_until FROM figure_marks"
-        let row = try sql.first(select) { ($0.integer(0), $0.integer(1)) }
-        (keptFrom, summedUntil) = row ?? (0, 0)
+        summedUntil = try sql.first("SELECT summed_until FROM figure_marks") { $0.integer(0) } ?? 0
     }
 
     func save(_ sql: SQLConnection) throws(StoreError) {
-        try sql.run("REPLACE INTO figure_marks VALUES (1, ?, ?)", keptFrom, summedUntil)
+        try sql.run("REPLACE INTO figure_marks VALUES (1, ?)", summedUntil)
     }
 }
 

@@ -20,7 +20,6 @@ struct AssistanceTable {
             ON CONFLICT DO UPDATE SET count = count + 1
             """
         try sql.run(count, AssistanceMark.day(of: id), mark.kind.rawValue, mark.name)
-        guard mark.isListed else { return }
         try sql.run("REPLACE INTO assisted VALUES (?, ?, ?)", mark.kind.rawValue, mark.name, id)
     }
 
@@ -46,7 +45,7 @@ extension ShardReader {
         }.compactMap { kind, name, count in kind.map { (AssistanceMark($0, name), count) } }
     }
 
-    /// Returns up to `limit` cases with a listed mark, newest first. They were created on `day` or
+    /// Returns up to `limit` cases with a mark, newest first. They were created on `day` or
     /// later, and their IDs are below `before`.
     package func cases(
         marked mark: AssistanceMark,

@@ -213,8 +213,15 @@ extension ShardWriter {
             if let old = stored?.record { memory.tallies[TallyKey(old), default: 0] -= 1 }
             memory.tallies[TallyKey(step.record), default: 0] += 1
         }
-        for (key, more) in step.statistics(after: stored?.record) {
+        let contribution = step.contribution(after: stored?.record)
+        for (key, more) in contribution.statistics {
             memory.statistics[key, default: CaseStatistics()].add(more)
+        }
+        if !contribution.added.isEmpty || !contribution.removed.isEmpty {
+            let (removed, added) = (contribution.removed, contribution.added)
+            try writeRows { tables throws(StoreError) in
+                try CountedTable(sql: tables.sql).replace(removed, with: added)
+            }
         }
         if step.record.assistance != nil || stored?.record.assistance != nil {
             try writeRows { tables throws(StoreError) in

@@ -260,8 +260,6 @@ extension ShardWriter {
             memory.state.night = night
             memory.state.nightBoundary = boundary
             memory.state.shardTime = max(memory.state.shardTime, boundary)
-            let oldest = boundary.rawValue - StoreLimits.statisticsLifetime.milliseconds
-            try removeStatistics(before: oldest / StatisticsKey.quarterMilliseconds)
         }
         // A repeated command for a nightly run leaves the stored cutoff time unchanged. New or
         // repeated, the response says whether cases remain to be archived.

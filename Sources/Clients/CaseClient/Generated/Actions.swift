@@ -314,7 +314,7 @@ extension CaseOperation {
     /// result refers. Messages that came meanwhile stay on the other case, and can be split off.
     public static let undoMerge = CaseOperation(.undoMerge(.init()))
 
-    /// As a reviewer, rate a case and add remarks. The customer sees neither.
+    /// As a reviewer or supervisor, rate a case and add remarks. The customer sees neither.
     public static func review(mark: UInt32, remarks: String = "") -> CaseOperation {
         CaseOperation(.review(.init(mark: mark, remarks: remarks)))
     }

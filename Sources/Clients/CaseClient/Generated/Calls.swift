@@ -781,6 +781,18 @@ extension CaseClient {
             try await client.read(CasesMethods.report, request, options)
         }
 
+        /// Lists the cases behind one of a report's counts, with a line for each one that it counts. For
+        /// supervisors and reviewers.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of this call.
+        public func reportCases(
+            _ request: ReportCasesRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ReportCasesResponse {
+            try await client.read(CasesMethods.reportCases, request, options)
+        }
+
         /// Reads a page of a case's history.
         /// - Parameters:
         ///   - caseID: The case's ID or number. Required.

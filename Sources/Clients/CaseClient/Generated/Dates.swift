@@ -346,6 +346,14 @@ extension Webhook {
     }
 }
 
+extension CountedCase {
+    /// The time at which it is counted. In a backlog, the time since which it was counted there.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
+    }
+}
+
 extension CustomerEvent {
     /// The time of the change.
     public var at: Date {

@@ -607,7 +607,7 @@ struct UndoMergeVerb: CaseVerb {
 struct ReviewVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "review",
-        abstract: "As a reviewer, rate a case and add remarks. The customer sees neither."
+        abstract: "As a reviewer or supervisor, rate a case and add remarks. The customer sees neither."
     )
     static let textHelp = "At most 4,096 bytes; may be empty."
     static let isTextRequired = false

@@ -413,7 +413,41 @@ extension Statistics: JSONConvertible {
             "solution_average_ms": solution.averageMs,
             "solution_median_ms": solution.medianMs,
             "solution_p90_ms": solution.p90Ms,
-            "resolved_by_ai": resolvedByAI
+            "resolved_by_ai": resolvedByAI,
+            "replies": replies,
+            "missed_calls": missedCalls,
+            "reviews": reviews,
+            "review_ratings": reviewRatings,
+            "first_answer_business_average_ms": firstAnswerBusiness.averageMs,
+            "first_answer_business_median_ms": firstAnswerBusiness.medianMs,
+            "first_answer_business_p90_ms": firstAnswerBusiness.p90Ms,
+            "solution_business_average_ms": solutionBusiness.averageMs,
+            "solution_business_median_ms": solutionBusiness.medianMs,
+            "solution_business_p90_ms": solutionBusiness.p90Ms
+        ]
+    }
+}
+
+extension CountedCase: JSONConvertible {
+    var json: JSONValue {
+        [
+            "id": caseIDText,
+            "number": JSONValue.optional(number),
+            "title": JSONValue.optional(title),
+            "status": JSONValue.optional(status.label),
+            "customer": JSONValue.optional(customer),
+            "is_erased": isErased,
+            "at": Times.json(atMs),
+            "queue": queue,
+            "team": team,
+            "agent": JSONValue.optional(agent),
+            "channel": channel.label,
+            "target": JSONValue.optional(target.label),
+            "is_met": isMet,
+            "rating": JSONValue.optional(rating),
+            "comment": JSONValue.optional(comment),
+            "duration_ms": durationMs,
+            "business_ms": businessMs
         ]
     }
 }

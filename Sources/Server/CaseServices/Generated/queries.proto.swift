@@ -30,6 +30,7 @@ enum ShardQuestion {
         17: ListMails.self,
         18: ReadDispatch.self,
         193: ReadReport.self,
+        215: ReadCounted.self,
         20: GetFile.self,
         21: ReadSecretKeys.self,
         22: CountHeld.self,
@@ -75,6 +76,7 @@ extension ReadOutboundMessage { static let fieldNumber: UInt64 = 16 }
 extension ListMails { static let fieldNumber: UInt64 = 17 }
 extension ReadDispatch { static let fieldNumber: UInt64 = 18 }
 extension ReadReport { static let fieldNumber: UInt64 = 193 }
+extension ReadCounted { static let fieldNumber: UInt64 = 215 }
 extension GetFile { static let fieldNumber: UInt64 = 20 }
 extension ReadSecretKeys { static let fieldNumber: UInt64 = 21 }
 extension CountHeld { static let fieldNumber: UInt64 = 22 }
@@ -1553,6 +1555,103 @@ package struct ReadReport: Hashable, Sendable, ProtoMessage, CustomReflectable {
         groups: StatisticsQuery? = nil
     ) {
         box = Box(Fields(series: series, groups: groups))
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+}
+
+/// Reads one shard's part of the list behind a count. The first page also has the count itself.
+package struct ReadCounted: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    package struct Line: Hashable, Sendable, ProtoMessage {
+        /// See `CountedFact.sortKey`.
+        package var key: [Int64]
+        package var shown: CountedCase
+
+        package init(
+            key: [Int64] = [],
+            shown: CountedCase
+        ) {
+            self.key = key
+            self.shown = shown
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.shown)
+            writer.repeated(1, self.key)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.key = try reader.repeated(1)
+            self.shown = try reader.plain(2)
+        }
+    }
+
+    package struct Answer: Hashable, Sendable, ProtoMessage {
+        package var lines: [ReadCounted.Line]
+        package var total: UInt64
+
+        package init(
+            lines: [ReadCounted.Line] = [],
+            total: UInt64 = 0
+        ) {
+            self.lines = lines
+            self.total = total
+        }
+
+        package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.total)
+            writer.repeated(1, self.lines)
+        }
+
+        package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.lines = try reader.repeated(1)
+            self.total = try reader.plain(2)
+        }
+    }
+
+    struct Fields: Hashable, Sendable {
+        internal var caller: Actor
+        internal var query: CountedQuery
+
+        internal init(
+            caller: Actor,
+            query: CountedQuery
+        ) {
+            self.caller = caller
+            self.query = query
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(2, self.query)
+            writer.plain(1, self.caller)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.caller = try reader.plain(1)
+            self.query = try reader.plain(2)
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var caller: Actor {
+        get { box.value.caller }
+        _modify { Box.makeUnique(&box); yield &box.value.caller }
+    }
+    package var query: CountedQuery {
+        get { box.value.query }
+        _modify { Box.makeUnique(&box); yield &box.value.query }
+    }
+
+    package init(
+        caller: Actor,
+        query: CountedQuery
+    ) {
+        box = Box(Fields(caller: caller, query: query))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -129,6 +129,68 @@ import Testing
         )
     }
 
+    /// Reads a list one line at a time, and returns each line's local time and queue.
+    private func list(
+        _ count: ReportCount,
+        _ first: String,
+        _ last: String,
+        _ change: (inout ReportCasesRequest) -> Void = { _ in }
+    ) throws -> [String] {
+        var request = ReportCasesRequest()
+        request.report = .with { ($0.firstDay, $0.lastDay) = (first, last) }
+        request.count = count
+        request.pageSize = 1
+        change(&request)
+        let sam = Actor(id: PrincipalID("sam"), role: .supervisor)
+        var lines: [String] = []
+        while true {
+            let plan = try CountedPlan(request, zone: zone, now: now, shardCount: 1)
+            let question = ReadCounted(caller: sam, query: plan.query).question
+            let bytes = try store.read { shard throws(StoreError) in
+                Result { try ForeignQuery(question).read(shard) }
+            }.get()
+            let page = plan.page(from: [try ReadCounted.answer(in: bytes)])
+            lines += page.cases.map { "\($0.localTime) \($0.queue)" }
+            request.pageToken = page.nextPageToken
+            guard page.nextPageToken.isEmpty else { continue }
+            #expect(page.total == UInt64(lines.count))
+            return lines
+        }
+    }
+
+    @Test func listsFollowTheLocalClock() throws {
+        let all = ["2026-04-01 01:00 mail", "2026-03-30 01:00 mail", "2026-03-28 00:00 billing"]
+        #expect(try list(.created, "2023-04-20", "2026-04-20") == all)
+        #expect(try report("2023-04-20", "2026-04-20").total.created == 3)
+        #expect(try list(.created, "2026-03-28", "2026-03-31") == Array(all[1...]))
+        let atOne = try list(.created, "2026-03-01", "2026-04-20") { $0.hour = 1 }
+        #expect(atOne == Array(all[...1]))
+        let onMonday = try list(.created, "2026-03-01", "2026-04-20") { $0.weekday = 1 }
+        #expect(onMonday == [all[1]])
+        let skipped = try list(.backlog, "2026-03-29", "2026-03-29") { $0.hour = 2 }
+        #expect(skipped.isEmpty)
+    }
+
+    @Test func aPastBacklogListsTheCasesThatWaitedThen() throws {
+        let (first, second) = ("2026-03-28 00:00 billing", "2026-03-30 01:00 mail")
+        #expect(try list(.unassigned, "2026-03-01", "2026-03-31") == [second, first])
+        #expect(try list(.backlog, "2026-04-15", "2026-04-15").count == 2)
+        let tagged = try list(.backlog, "2026-04-14", "2026-04-14") { $0.report.tag = "billing" }
+        #expect(tagged == [first])
+    }
+
+    @Test func aBadRequestForCasesNamesItsField() {
+        let changes: [(String, (inout ReportCasesRequest) -> Void)] = [
+            ("count", { $0.count = nil }), ("hour", { $0.hour = 24 }),
+            ("weekday", { $0.weekday = 8 }), ("occurrence", { $0.occurrence = 1 }),
+            ("page_token", { $0.pageToken = "1.2.3.4.-5" }),
+        ]
+        for (field, change) in changes {
+            let error = #expect(throws: WireError.self) { try self.list(.created, "", "", change) }
+            #expect(error?.detail.field == field)
+        }
+    }
+
     @Test func aBadRequestNamesItsField() {
         let requests: [(String, ReportRequest)] = [
             ("first_day", .with { $0.firstDay = "2026-02-30" }),

@@ -8,12 +8,14 @@ import RPC
 /// Turns a request for a report into a query for each shard, and the shards' rows into the report.
 /// Shards know only quarters of an hour in UTC, so everything about calendars is here.
 struct ReportPlan: Sendable {
-    /// The maximum length of a period. Statistics are kept for no longer.
-    static let daysMax = StoreLimits.statisticsLifetime.milliseconds / 86_400_000
+    /// The maximum length of a period, ten years. It bounds a report's work; nothing expires.
+    static let daysMax: Int64 = 3_660
+    /// The most points of a series that is broken down. A backlog has a row at each of them.
+    private static let brokenDownPointsMax = 750
     /// The maximum length of a series by hour.
     static let hourlyDaysMax: Int64 = 31
     private static let daysDefault: Int64 = 7
-    private static let quarterSeconds = StatisticsKey.quarterMilliseconds / 1_000
+    static let quarterSeconds = StatisticsKey.quarterMilliseconds / 1_000
     private static let hoursOfWeek = 168
     /// 1970 began on a Thursday, which is this many hours after Monday 00:00.
     private static let hoursBeforeThursday: Int64 = 72
@@ -72,6 +74,9 @@ struct ReportPlan: Sendable {
         let after = [end / Self.quarterSeconds, StatisticsKey.now]
         let filter = Self.filter(of: request)
         isByPoint = !request.seriesBy.isEmpty
+        guard !isByPoint || empty.series.count <= Self.brokenDownPointsMax else {
+            throw .invalid("series_by", "can break down at most \(Self.brokenDownPointsMax) points")
+        }
         let parts = try Self.parts(of: request)
         let points = slices.map(\.point)
         let pointStarts = starts.indices.filter { $0 == 0 || points[$0] != points[$0 - 1] }
@@ -144,7 +149,7 @@ struct ReportPlan: Sendable {
     }
 
     /// Returns the numbers of the period's days.
-    private static func days(
+    static func days(
         of request: ReportRequest,
         today: CivilDay
     ) throws(WireError) -> ClosedRange<Int64> {
@@ -176,7 +181,7 @@ struct ReportPlan: Sendable {
     }
 
     /// Names are not looked up, because a removed queue or agent still has statistics.
-    private static func filter(of request: ReportRequest) -> StatisticsGroup {
+    static func filter(of request: ReportRequest) -> StatisticsGroup {
         func name(_ text: String) -> String? { text.isEmpty ? nil : text }
         return StatisticsGroup(
             queue: name(request.queue).map { QueueID($0) },

@@ -6,8 +6,8 @@ import Primitives
 import RPC
 import RPCServer
 
-/// Implements `Report` of `casecluster.v1.Cases`: statistics in the cluster's time
-/// zone, summed over all shards.
+/// Implements `Report` and `ReportCases` of `casecluster.v1.Cases`: statistics in the cluster's time
+/// zone, summed over all shards, and the cases behind them.
 struct StatisticsService: Sendable {
     /// The maximum number of rows per response, chosen so that the response fits into one message.
     static let rowsMax = 10_000
@@ -20,6 +20,25 @@ struct StatisticsService: Sendable {
 
     func register(in router: inout RPCRouter) {
         router.unary(CasesMethods.report, calling: report)
+        context.serve(&router, CasesMethods.reportCases) { try await cases($0, by: $1) }
+    }
+
+    private func cases(
+        _ request: ReportCasesRequest,
+        by actor: Actor
+    ) async throws -> ReportCasesResponse {
+        guard actor.role == .supervisor || actor.role == .reviewer else {
+            throw WireError.forbidden(actor.role, needs: "a supervisor or a reviewer")
+        }
+        let zone = ZoneFiles.rules(named: context.system.machine.state.settings.zone) ?? .utc
+        let plan = try CountedPlan(
+            request,
+            zone: zone,
+            now: context.clock.now(),
+            shardCount: context.shards.count
+        )
+        let shards = try await context.queryAll(ReadCounted(caller: actor, query: plan.query))
+        return plan.page(from: shards)
     }
 
     private func requireReader(_ actor: Actor) throws(WireError) {
@@ -112,6 +131,12 @@ extension Statistics {
         inTime = figures.inTime
         firstAnswer = Durations(figures.firstAnswer)
         solution = Durations(figures.solution)
+        firstAnswerBusiness = Durations(figures.firstAnswerBusiness)
+        solutionBusiness = Durations(figures.solutionBusiness)
+        replies = figures.replies
+        missedCalls = figures.missedCalls
+        reviews = figures.reviews
+        reviewRatings = figures.reviewRatings
         // Clamp the backlog counts to zero. They are summed over shards that are read at different
         // times, so they can be negative.
         waiting = UInt64(clamping: figures.backlog.waiting)

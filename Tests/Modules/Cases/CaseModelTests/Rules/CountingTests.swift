@@ -111,7 +111,9 @@ import Testing
         try act(.addTag("fuse"), by: .owner)
         try act(.removeTag("lamp"), by: .owner)
         let before = sum()
-        #expect(before.resolved == 1 && sum(tag: "fuse") == before)
+        var tagged = before
+        tagged.replies = 0
+        #expect(before.resolved == 1 && before.replies == 1 && sum(tag: "fuse") == tagged)
         try act(.erase(reason: ""), by: .supervisor)
         #expect(sum() == before)
         #expect(rows.allSatisfy { $0.key.tag.isEmpty || $0.value == CaseStatistics() })
@@ -150,6 +152,64 @@ import Testing
         try act(.requestInfo(question: "Which lamp?"), by: .owner)
         try act(Self.resolveSilently, by: .owner)
         #expect(sum().promised == 1 && sum().inTime == met)
+    }
+
+    @Test(arguments: [true, false])
+    mutating func aMissedTargetCountsWhenItWasDue(byTimer: Bool) throws {
+        let levels = [ServiceLevel(.firstAnswer, within: .seconds(3_600))]
+        facts = ShardFacts(service: [Fixture.queue.id: QueueService(levels: levels)])
+        try begin()
+        let due = (now + TimeSpan.seconds(3_600)).rawValue / StatisticsKey.quarterMilliseconds
+        now = now + .days(2)
+        // The first timer says only that the deadline is near.
+        for _ in 0..<(byTimer ? 2 : 0) { try act(.serviceLevel(.answer), by: .system) }
+        try act(Self.says("Sorry for the wait."), by: .owner)
+        #expect(rows.filter { $0.value.promised == 1 }.map(\.key.quarter) == [due])
+        #expect(sum().inTime == 0)
+    }
+
+    @Test mutating func businessTimesLeaveOutTheClosedHours() throws {
+        let day = OpeningHours.Day([.init(from: 480, to: 1_020)])
+        let hours = OpeningHours(week: [OpeningHours.Day](repeating: day, count: 7))
+        facts = ShardFacts(service: [Fixture.queue.id: QueueService(hours: hours)])
+        try begin()
+        now = now + TimeSpan.seconds(23 * 3_600)
+        try act(Self.resolve, by: .owner)
+        let (whole, open) = (DurationSketch(.days(1)), DurationSketch(.seconds(9 * 3_600)))
+        #expect(sum().firstAnswer == whole && sum().solution == whole)
+        #expect(sum().firstAnswerBusiness == open && sum().solutionBusiness == open)
+        // The time is withdrawn as it was added, although the hours have changed.
+        facts = ShardFacts()
+        try act(.reopen(reason: ""), by: .owner)
+        #expect(sum().solutionBusiness == DurationSketch())
+    }
+
+    @Test mutating func repliesCountForTheirAuthorsAndAReviewOnceForTheOwner() throws {
+        try begin()
+        try act(Self.says("Which lamp?"), by: .owner)
+        try act(Self.says("The red one."), by: .requester)
+        try act(Self.says("Change the fuse."), by: .supervisor)
+        try act(.review(Review(mark: 2)), by: .reviewer)
+        try act(.review(Review(mark: 4)), by: .supervisor)
+        let all = rows
+        func sum(of who: Fixture.Who) -> [UInt64] {
+            var sum = CaseStatistics()
+            for (key, row) in all where key.agent == who.actor.id { sum.add(row) }
+            return [sum.replies, sum.reviews, sum.reviewRatings]
+        }
+        #expect(sum(of: .owner) == [1, 1, 4])
+        #expect(sum(of: .supervisor) == [1, 0, 0])
+    }
+
+    @Test mutating func aChangedRatingCountsOnce() throws {
+        try begin()
+        try act(Self.resolve, by: .owner)
+        try act(.submitSurvey(Survey(rating: 5, text: "")), by: .requester)
+        try act(.submitSurvey(Survey(rating: 1, text: "")), by: .requester)
+        let changed = now.rawValue / StatisticsKey.quarterMilliseconds
+        try act(.submitSurvey(Survey(rating: 1, text: "Dark again.")), by: .requester)
+        #expect([sum().surveys, sum().ratings, sum().satisfied] == [1, 1, 0])
+        #expect(rows.filter { $0.value.surveys == 1 }.map(\.key.quarter) == [changed])
     }
 
     @Test mutating func aMergedCaseCountsNoThankYou() throws {

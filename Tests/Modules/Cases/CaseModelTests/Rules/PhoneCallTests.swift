@@ -22,6 +22,17 @@ import Testing
     )
     private static let frida = Fixture.freeAgent
 
+    @Test func eachMissedCallCountsUnlessItsAnswerArrivesLate() throws {
+        var line = Line()
+        try line.report(.newCall, .hangup, .voicemail)
+        try line.report(.newCall, .hangup, of: "2")
+        try line.report(.newCall, .hangup, of: "3", isOutbound: true)
+        #expect(line.statistics[nil]?.missedCalls == 2)
+        try line.report(.answer, of: "2", by: Self.olle)
+        #expect(line.statistics[nil]?.missedCalls == 1)
+        #expect(line.statistics.values.allSatisfy { $0.replies == 0 })
+    }
+
     /// One case, which its first event creates.
     private struct Line {
         var record: CaseRecord?

@@ -144,7 +144,7 @@ import Testing
             let facts = ShardFacts(service: [Fixture.queue.id: Self.service])
             let step = try CaseMachine.step(before, command, at: now, facts: facts).get()
             record = step.record
-            let statistics = step.statistics(after: before)
+            let statistics = step.statistics(after: before).filter { $0.value.promised > 0 }
             #expect(
                 statistics.values.map(\.promised) == [1]
                     && statistics.values.map(\.inTime) == [inTime]

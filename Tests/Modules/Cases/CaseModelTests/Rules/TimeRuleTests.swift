@@ -118,6 +118,7 @@ import Testing
         }
         (expected.workedOnSince, back.workedOnSince) = (nil, nil)
         (expected.standInDueAt, back.standInDueAt) = (nil, nil)
+        back.backlogSince = nil
         #expect(back == expected)
     }
 

@@ -105,7 +105,7 @@ import Testing
         }
     }
 
-    @Test func aChangeReachesSummedRowsButNoExpiredOnes() throws {
+    @Test func aChangeReachesSummedRowsWhichNeverExpire() throws {
         let fixture = try ShardFixture()
         let id = try fixture.succeed(People.mail, newCase(tags: ["lamp"])).id
         let resolve = CaseAction.proposeSolution(note: "", message: "Change the fuse.")
@@ -117,12 +117,74 @@ import Testing
         #expect(try total(fixture).resolved == 0 && total(fixture, tag: "lamp").resolved == 0)
         try fixture.succeed(People.anna, resolve, on: id)
 
-        fixture.log.now = noon + .days(460)
+        fixture.log.now = noon + .days(1_200)
         try fixture.apply(.beginNight(epoch: firstEpoch, night: 1, boundary: fixture.log.now))
         try fixture.reopen()
-        try fixture.succeed(People.anna, .reopen(reason: ""), on: id)
-        let expected = CaseStatistics(reopened: 1, backlog: Backlog(open: 1))
-        #expect(try total(fixture) == expected)
+        let kept = try total(fixture)
+        #expect(kept.created == 1 && kept.resolved == 1 && kept.replies == 2)
+        let query = CountedQuery(count: .resolved, bounds: [0, Self.quarter(fixture.log.now)])
+        #expect(try lines(query, fixture).map(\.id) == [id])
+    }
+
+    private static func quarter(_ time: Timestamp) -> Int64 {
+        time.rawValue / StatisticsKey.quarterMilliseconds
+    }
+
+    /// Reads all pages of a list.
+    private func lines(_ first: CountedQuery, _ fixture: ShardFixture) throws -> [CountedFact] {
+        var (query, all) = (first, [CountedFact]())
+        while true {
+            let page = try fixture.read { [query] in try $0.counted(query) }
+            all += page
+            guard page.count == query.limit, let last = page.last else { return all }
+            query.after = last.sortKey
+        }
+    }
+
+    /// The log has transfers, spam, the trash, erasures, nights and changes of tags.
+    @Test(arguments: [false, true])
+    func eachCountEqualsTheLengthOfItsList(hasMerges: Bool) throws {
+        let fixture = try ShardFixture()
+        let log = RandomLog(seed: 5, count: 2_000, hasChats: !hasMerges, hasMerges: hasMerges)
+        try apply(log, to: fixture, seed: 5)
+        let (first, last) = (Self.quarter(noon), Self.quarter(fixture.store.shardTime) + 1)
+        let third = (last - first) / 3
+        let bounds: [Int64] = [first, first + third, first + 2 * third, last]
+        var listed = Set<ReportCount>()
+        for parts: [StatisticsQuery.Part] in [[], [.queue, .channel], [.agent], [.tag]] {
+            let found = try rows(StatisticsQuery(bounds: bounds, parts: parts), fixture)
+            let filters = Set(
+                found.keys.map { (group: StatisticsGroup) -> StatisticsGroup in
+                    var filter = group
+                    filter.period = 0
+                    return filter
+                }
+            )
+            for filter in filters {
+                var backlog = Backlog()
+                for period in 0..<3 {
+                    var group = filter
+                    group.period = period
+                    var figures = found[group] ?? CaseStatistics()
+                    backlog.add(figures.backlog)
+                    figures.backlog = backlog
+                    for count in ReportCount.allCases {
+                        let time = [bounds[period], bounds[period + 1]]
+                        let query = CountedQuery(
+                            count: count,
+                            bounds: time,
+                            filter: filter,
+                            limit: 7
+                        )
+                        let keys = try lines(query, fixture).map(\.sortKey)
+                        #expect(UInt64(keys.count) == figures[count], "\(count) of \(group)")
+                        #expect(Set(keys).count == keys.count, "\(count) of \(group)")
+                        if !keys.isEmpty { listed.insert(count) }
+                    }
+                }
+            }
+        }
+        #expect(listed.isSuperset(of: [.created, .resolved, .replies, .unassigned, .open]))
     }
 
     @Test func percentilesAreCloseAndAveragesExact() throws {

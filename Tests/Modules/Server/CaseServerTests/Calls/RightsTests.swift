@@ -132,6 +132,7 @@ import Testing
             ("Directory/ListReplies", ListDirectoryRequest(), true),
             ("Directory/Board", BoardRequest(), true), ("Directory/PutReply", reply, false),
             ("Cases/Report", ReportRequest(), false),
+            ("Cases/ReportCases", ReportCasesRequest(), false),
         ]
         for (method, request, isForAgents) in calls {
             for (token, isAllowed) in [(requester, false), (agent, isForAgents)] {

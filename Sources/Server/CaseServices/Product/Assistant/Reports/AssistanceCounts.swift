@@ -33,9 +33,7 @@ struct AssistanceCounts {
         (report.handled, report.answered) = (self[.handled], self[.answered])
         (report.resolved, report.handedOver) = (self[.resolved], self[.handedOver])
         (report.ended, report.acknowledged) = (self[.ended], self[.acknowledged])
-        // Each shard's counts come from one snapshot, so the parts never exceed the whole.
-        let done = report.resolved + report.handedOver + report.ended + report.acknowledged
-        report.working = report.handled - done
+        report.working = self[.working]
         report.handOvers = counts.filter { $0.key.reason != nil }
             .sorted { ($1.value, $0.key.name) < ($0.value, $1.key.name) }
             .map { mark, count in .with { ($0.reason, $0.count) = (mark.reason, count) } }

@@ -153,6 +153,12 @@ extension AssistanceMark {
         case (.answered, _): self.init(.answered, request.article)
         case (.resolved, _): self.init(.resolved, request.article)
         case (.handedOver, _): self.init(.handedOver, request.article)
+        case (_, _) where !request.article.isEmpty:
+            throw .invalid("article", "does not go with this kind")
+        case (.handled, _): self.init(.handled)
+        case (.working, _): self.init(.working)
+        case (.ended, _): self.init(.ended)
+        case (.acknowledged, _): self.init(.acknowledged)
         }
     }
 }
