@@ -91,6 +91,11 @@ import Testing
             desk.see(["1", "0", "1", "1"], in: "tr:has-text(Your invoice) .number")
             try await desk.visit(desk.find("tr:has-text(The answer did not help) a")["href"] ?? "")
             desk.see([invoice], in: "main tbody a")
+            try await desk.visit(require(desk.find("[download]")["href"]))
+            check(desk.html, has: ",\(invoice),")
+            for (kind, count) in ["handled": 2, "resolved": 1, "working": 0, "ended": 0] {
+                check(try await node.ctl("assistant cases \(kind)", as: sam).items.count, is: count)
+            }
             try await desk.visit("/articles/bulb")
             desk.see(["1", "1", "0", "0"], in: ".article-facts dd")
 

@@ -17,15 +17,67 @@ package enum Metric: String, CaseIterable, Sendable {
     case slaMet = "sla_met_percent"
     case csat = "csat_percent"
     case rating = "average_rating"
-    case surveys, unassigned, open, pending, backlog
+    case surveys, unassigned, open, pending, backlog, replies
+    case missedCalls = "missed_calls"
+    case slaMissed = "sla_missed"
+    case reviews
+    case review = "average_review"
+    case responseBusinessAverage = "first_response_business_average_seconds"
+    case responseBusinessMedian = "first_response_business_median_seconds"
+    case responseBusinessP90 = "first_response_business_p90_seconds"
+    case resolutionBusinessAverage = "resolution_business_average_seconds"
+    case resolutionBusinessMedian = "resolution_business_median_seconds"
+    case resolutionBusinessP90 = "resolution_business_p90_seconds"
 
     package var unit: MetricUnit {
         switch self {
         case .firstContact, .slaMet, .csat: .percent
         case .responseAverage, .responseMedian, .responseP90: .seconds
         case .resolutionAverage, .resolutionMedian, .resolutionP90: .seconds
-        case .rating: .rating
+        case .responseBusinessAverage, .responseBusinessMedian, .responseBusinessP90: .seconds
+        case .resolutionBusinessAverage, .resolutionBusinessMedian, .resolutionBusinessP90: .seconds
+        case .rating, .review: .rating
         default: .count
+        }
+    }
+
+    /// The same time within business hours. Nil unless this is a time around the clock.
+    package var inBusinessHours: Metric? {
+        switch self {
+        case .responseAverage: .responseBusinessAverage
+        case .responseMedian: .responseBusinessMedian
+        case .responseP90: .responseBusinessP90
+        case .resolutionAverage: .resolutionBusinessAverage
+        case .resolutionMedian: .resolutionBusinessMedian
+        case .resolutionP90: .resolutionBusinessP90
+        default: nil
+        }
+    }
+
+    /// The list behind the number: for a time or an average, the cases that were measured.
+    package var list: ReportCount {
+        switch self {
+        case .created: .created
+        case .resolved, .resolutionAverage, .resolutionMedian, .resolutionP90: .resolved
+        case .resolutionBusinessAverage, .resolutionBusinessMedian, .resolutionBusinessP90:
+            .resolved
+        case .responseAverage, .responseMedian, .responseP90: .firstResponses
+        case .responseBusinessAverage, .responseBusinessMedian, .responseBusinessP90:
+            .firstResponses
+        case .closed: .closed
+        case .reopened: .reopened
+        case .resolvedByAI: .resolvedByAI
+        case .firstContact: .firstContact
+        case .slaMet: .slaTargets
+        case .slaMissed: .slaMissed
+        case .csat, .rating, .surveys: .ratings
+        case .unassigned: .unassigned
+        case .open: .open
+        case .pending: .pending
+        case .backlog: .backlog
+        case .replies: .replies
+        case .missedCalls: .missedCalls
+        case .reviews, .review: .reviews
         }
     }
 
@@ -38,12 +90,12 @@ package enum Metric: String, CaseIterable, Sendable {
             times.count == 0 ? nil : Double(times[keyPath: which]) / 1_000
         }
         return switch self {
-        // A new case has no agent yet.
-        case .created: row.agent.isEmpty ? Double(row.created) : nil
-        case .resolved: Double(row.resolved)
-        case .closed: Double(row.closed)
-        case .reopened: Double(row.reopened)
-        case .resolvedByAI: Double(row.resolvedByAI)
+        // A new case has no agent yet, nor has a missed call, and a reply has no tag.
+        case .created, .missedCalls: row.agent.isEmpty ? Double(row[list]) : nil
+        case .replies: row.tag.isEmpty ? Double(row[list]) : nil
+        case .resolved, .closed, .reopened, .resolvedByAI, .surveys, .slaMissed, .reviews,
+            .unassigned, .open, .pending, .backlog:
+            Double(row[list])
         case .firstContact: ratio(row.solvedAtOnce, row.resolved)
         case .responseAverage: seconds(row.firstAnswer, \.averageMs)
         case .responseMedian: seconds(row.firstAnswer, \.medianMs)
@@ -54,11 +106,13 @@ package enum Metric: String, CaseIterable, Sendable {
         case .slaMet: ratio(row.inTime, row.promised)
         case .csat: ratio(row.satisfied, row.surveys)
         case .rating: ratio(row.ratings, row.surveys, times: 1)
-        case .surveys: Double(row.surveys)
-        case .unassigned: Double(row.waiting)
-        case .open: Double(row.open)
-        case .pending: Double(row.pending)
-        case .backlog: Double(row.waiting + row.open + row.pending)
+        case .review: ratio(row.reviewRatings, row.reviews, times: 1)
+        case .responseBusinessAverage: seconds(row.firstAnswerBusiness, \.averageMs)
+        case .responseBusinessMedian: seconds(row.firstAnswerBusiness, \.medianMs)
+        case .responseBusinessP90: seconds(row.firstAnswerBusiness, \.p90Ms)
+        case .resolutionBusinessAverage: seconds(row.solutionBusiness, \.averageMs)
+        case .resolutionBusinessMedian: seconds(row.solutionBusiness, \.medianMs)
+        case .resolutionBusinessP90: seconds(row.solutionBusiness, \.p90Ms)
         }
     }
 
@@ -71,12 +125,9 @@ package enum Metric: String, CaseIterable, Sendable {
 
     package func title(_ t: Language) -> String {
         switch self {
-        case .created: t("Created", context: "cases")
-        case .resolved: t("Resolved", context: "cases")
-        case .closed: t("Closed", context: "cases")
-        case .reopened: t("Reopened", context: "cases")
-        case .resolvedByAI: t("Resolved by the AI agent")
-        case .firstContact: t("First-contact resolution")
+        case .created, .resolved, .closed, .reopened, .resolvedByAI, .firstContact, .surveys,
+            .unassigned, .open, .pending, .backlog, .replies, .missedCalls, .slaMissed, .reviews:
+            list.title(t)
         case .responseAverage: t("Average first response")
         case .responseMedian: t("Median first response")
         case .responseP90: t("First response, 90th percentile")
@@ -86,12 +137,15 @@ package enum Metric: String, CaseIterable, Sendable {
         case .slaMet: t("SLA met")
         case .csat: t("CSAT")
         case .rating: t("Average rating")
-        case .surveys: t("Satisfaction ratings")
-        case .unassigned: t("Unassigned")
-        case .open: t("Open", context: "cases")
-        case .pending: t("Pending", context: "cases")
-        case .backlog: t("Backlog")
+        case .review: t("Average review")
+        case .responseBusinessAverage, .responseBusinessMedian, .responseBusinessP90,
+            .resolutionBusinessAverage, .resolutionBusinessMedian, .resolutionBusinessP90:
+            t("\(aroundTheClock.title(t)) in business hours")
         }
+    }
+
+    private var aroundTheClock: Metric {
+        Self.allCases.first { $0.inBusinessHours == self } ?? self
     }
 
     /// One line that says how the metric is measured. Nil if a related metric's line covers it.
@@ -120,20 +174,31 @@ package enum Metric: String, CaseIterable, Sendable {
         case .open: t("Assigned and open cases at the end of the period.")
         case .pending: t("Pending and parked cases at the end of the period.")
         case .backlog: t("Unassigned, open, pending and parked cases at the end of the period.")
-        case .closed, .resolutionMedian, .resolutionP90, .rating, .surveys, .unassigned: nil
+        case .replies: t("Messages that people sent to customers, also each line of a chat.")
+        case .missedCalls: t("Incoming phone calls that ended unanswered.")
+        case .review: t("The average of the cases' latest reviews, counted for their owners.")
+        case .responseBusinessAverage, .resolutionBusinessAverage:
+            t("The part of that time in which the case's queue was open.")
+        default: nil
         }
     }
 }
 
 extension CaseReport {
-    /// Names the agent of a filter in each row, so that a count that agents don't have is left out.
-    package func attributed(to agent: String) -> CaseReport {
-        guard !agent.isEmpty else { return self }
+    /// Names the agent and the tag of a request's filters in each row, so that a count that they
+    /// don't have is left out.
+    package func attributed(to request: ReportRequest) -> CaseReport {
+        func named(_ row: Statistics) -> Statistics {
+            var row = row
+            if !request.agent.isEmpty { row.agent = request.agent }
+            if !request.tag.isEmpty { row.tag = request.tag }
+            return row
+        }
         var report = self
-        report.total.agent = agent
-        for index in series.indices { report.series[index].agent = agent }
-        for index in groups.indices { report.groups[index].agent = agent }
-        report.busiestHours = []
+        report.total = named(total)
+        report.series = series.map(named)
+        report.groups = groups.map(named)
+        if !request.agent.isEmpty { report.busiestHours = [] }
         return report
     }
 }

@@ -41,6 +41,34 @@ package enum ReportCSV {
         return text([["weekday", "hour", "created_average"]] + lines)
     }
 
+    /// The first line of a list of cases.
+    package static let casesHeader = """
+        number,title,status,customer,time,queue,agent,channel,sla_target,sla_met,rating,comment,\
+        seconds,business_seconds
+
+        """
+
+    /// Returns the lines of one page of cases. One that is erased or hidden has no number.
+    package static func lines(_ cases: [CountedCase]) -> String {
+        func seconds(_ milliseconds: UInt64?) -> String {
+            MetricUnit.seconds.plain(milliseconds.map { Double($0) / 1_000 })
+        }
+        let rows = cases.map { line -> [String] in
+            let number = line.caseID == nil ? "" : line.number.digits
+            let status = line.isErased ? "erased" : line.status?.label ?? ""
+            let met = line.target == nil ? "" : line.isMet ? "yes" : "no"
+            let rating = line.rating == 0 ? "" : String(line.rating)
+            let (channel, target) = (line.channel?.label ?? "", line.target?.label ?? "")
+            let cells: [String] = [
+                number, line.title, status, line.customer, line.localTime, line.queue, line.agent,
+                channel, target, met, rating, line.comment, seconds(line.durationMs),
+                seconds(line.businessMs),
+            ]
+            return cells.map(cell)
+        }
+        return text(rows)
+    }
+
     /// Quotes a text where needed. A spreadsheet would run a text that begins like a formula, so
     /// such a text gets an apostrophe first. Some spreadsheets split at semicolons or tabs.
     static func cell(_ text: String) -> String {

@@ -61,6 +61,7 @@ package enum ReportPeriod: String, CaseIterable, Sendable {
     case lastWeek = "last-week"
     case last7Days = "last-7-days"
     case last30Days = "last-30-days"
+    case thisMonth = "this-month"
     case lastMonth = "last-month"
     case last12Months = "last-12-months"
 
@@ -76,18 +77,24 @@ package enum ReportPeriod: String, CaseIterable, Sendable {
         case .lastWeek: (monday - 7)...(monday - 1)
         case .last7Days: (today - 6)...today
         case .last30Days: (today - 29)...today
+        case .thisMonth: today.startOfMonth()...today
         case .lastMonth: today.startOfMonth(back: 1)...(today.startOfMonth() - 1)
         case .last12Months: today.startOfMonth(back: 11)...today
         }
     }
 
-    /// Returns the days to compare with: the same days of the week before for this week, the month
-    /// before for a month, and else as many days just before. Nil if they would begin before 1970.
+    /// Returns the days to compare with: the same days of the week or month before for this one, the
+    /// month before for a whole one, and else as many days just before. Nil if they would begin
+    /// before 1970.
     package static func previous(
         to days: ClosedRange<ReportDay>,
         named period: ReportPeriod?
     ) -> ClosedRange<ReportDay>? {
         if period == .lastMonth { return lastMonth.days(today: days.lowerBound) }
+        if period == .thisMonth {
+            let month = lastMonth.days(today: days.lowerBound)
+            return month.lowerBound...(month.upperBound - max(0, month.length - days.length))
+        }
         let shift = period == .thisWeek ? 7 : days.length
         let first = days.lowerBound - shift
         return first.year < 1_970 ? nil : first...(days.upperBound - shift)
@@ -101,6 +108,7 @@ package enum ReportPeriod: String, CaseIterable, Sendable {
         case .lastWeek: t("Last week")
         case .last7Days: t("Last \(7) days")
         case .last30Days: t("Last \(30) days")
+        case .thisMonth: t("This month")
         case .lastMonth: t("Last month")
         case .last12Months: t("Last 12 months")
         }
@@ -115,8 +123,8 @@ package struct PeriodError: Error, Equatable {
 }
 
 extension ClosedRange<ReportDay> {
-    /// The longest period that the cluster reports on, in days. It keeps statistics for as long.
-    package static let lengthMax = 400
+    /// The longest period that the cluster reports on, in days: ten years.
+    package static let lengthMax = 3_660
 
     /// The number of days.
     package var length: Int { upperBound - lowerBound + 1 }

@@ -61,15 +61,22 @@ struct AIAgentPage {
                 <dd class="soft">\(report.handled == 0 ? "" : t("\(share) of its cases"))</dd></div>
                 """
         }
+        let handled = frame.number(report.handled, of: AssistedCases(.handled))
+        let working = frame.number(report.working, of: AssistedCases(.working))
+        let left = frame.number(report.acknowledged, of: AssistedCases(.acknowledged))
+        let ended = frame.number(report.ended, of: AssistedCases(.ended))
+        let ofLeft = t.markup(
+            "Left with your agents after articles in the acknowledgement: \(left)."
+        )
+        let ofEnded = t.markup("Closed by the customer without that: \(ended).")
         return """
-            <dl class="figures"><div><dt>\(t("Cases"))</dt><dd>\(report.handled)</dd>\
-            <dd class="soft">\(t("With it now: \(report.working)"))</dd></div>\
+            <dl class="figures"><div><dt>\(t("Cases"))</dt><dd>\(handled)</dd>\
+            <dd class="soft">\(t.markup("With it now: \(working)"))</dd></div>\
             \(metric(t("Articles offered"), report.answered, .answered))\
             \(metric(t("Resolved", context: "cases"), report.resolved, .resolved))\
             \(metric(t("Escalated", context: "cases"), report.handedOver, .handedOver))</dl>
             <p class="soft">\(t("A case counts as resolved only if the customer said that an article helped.")) \
-            \(report.acknowledged == 0 ? "" : t("Left with your agents after articles in the acknowledgement: \(report.acknowledged).")) \
-            \(report.ended == 0 ? "" : t("Closed by the customer without that: \(report.ended)."))</p>
+            \(report.acknowledged == 0 ? HTML.nothing : ofLeft) \(report.ended == 0 ? HTML.nothing : ofEnded)</p>
             """
     }
 

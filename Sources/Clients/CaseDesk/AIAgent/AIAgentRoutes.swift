@@ -1,4 +1,5 @@
 import CaseClient
+import CaseLabels
 import Foundation
 import Hummingbird
 import WebPages
@@ -37,6 +38,17 @@ extension DeskRoutes {
                 found: found
             )
             return html(page.html)
+        }
+        reportPage(router, "ai-agent/cases.csv") { frame, options, request in
+            guard let selection = AssistedCases(request.parameter) else {
+                return html(ErrorPage.noSuchPage(frame.t), status: .notFound)
+            }
+            let (days, name) = (frame.days, "ai-agent-\(selection.kind.label).csv")
+            return try await Self.casesFile(named: name) { [client] token in
+                let query = selection.request(days: days, page: token)
+                let page = try await client.assistantReports.assistedCases(query, options: options)
+                return (page.cases.map { CountedCase(assisted: $0) }, page.nextPageToken)
+            }
         }
     }
 

@@ -22,9 +22,9 @@ struct AssistedCases {
         self.init(kind, article: parameter("article"), reason: reason)
     }
 
-    func path(days: UInt32, page: String = "") -> String {
+    func path(days: UInt32, page: String = "", isCSV: Bool = false) -> String {
         var address = URLComponents()
-        address.path = "/ai-agent/cases"
+        address.path = isCSV ? "/ai-agent/cases.csv" : "/ai-agent/cases"
         address.queryItems = [
             ("kind", "\(kind)"), ("article", article), ("reason", reason.map { "\($0)" } ?? ""),
             ("days", "\(days)"), ("page", page),
@@ -56,13 +56,17 @@ struct AssistedCasesPage {
         case .resolved: t("Resolved by the AI agent")
         case .handedOver: t("Escalated", context: "cases")
         case .inserted: t("Sent by agents")
+        case .handled: t("Cases")
+        case .working: t("With the AI agent now")
+        case .ended: t("Closed by the customer")
+        case .acknowledged: t("Left with your agents")
         }
     }
 
     var html: HTML {
         let rows = found.cases.map { record -> [HTML] in
             [
-                #"<a href="/desk/all/\#(record.id)">\#(record.title)</a>"#,
+                #"<small>\#(record.number.description)</small> <a href="/desk/all/\#(record.id)">\#(record.title)</a>"#,
                 Frame.status(record.status, t), "\(t.word(for: record.channel))",
                 Frame.time(record.createdAtMs),
             ]
@@ -79,11 +83,13 @@ struct AssistedCasesPage {
         ].filter { !$0.isEmpty }.joined(separator: " · ")
         let next = selection.path(days: frame.days, page: found.nextPageToken)
         let older: HTML = #"<p><a class="button" href="\#(next)">\#(t("Older cases"))</a></p>"#
+        let file = Chart.download(t, selection.path(days: frame.days, isCSV: true), of: title)
         return frame.page(
             .overview,
             isBelow: true,
             """
-            <section><h2>\(title)</h2><p class="soft">\(details)</p>\(table)\(found.nextPageToken.isEmpty ? nil : older)</section>
+            <section><h2>\(title)</h2><p class="soft">\(details)</p>\(table)\(found.nextPageToken.isEmpty ? nil : older)\
+            \(rows.isEmpty ? HTML.nothing : file)</section>
             """
         )
     }

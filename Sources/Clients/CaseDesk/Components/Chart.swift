@@ -12,6 +12,8 @@ struct Chart: Component {
     struct Series {
         let name: String
         let values: [Double?]
+        /// The address of the cases behind each value, for the table. Empty if there are none.
+        var links: [String?] = []
     }
 
     /// The plot's top and bottom, and the drawing's height, in pixels.
@@ -80,10 +82,17 @@ struct Chart: Component {
             label: title,
             columns: [.init(title: labelsTitle)]
                 + series.map { .init(title: $0.name, isNumber: true) },
-            rows: labels.enumerated().map { index, label in
-                ["\(label.whole)"] + series.map { "\(unit.text($0.values[index], t))" }
+            rows: labels.enumerated().map { index, label -> [HTML] in
+                let name: HTML = "\(label.whole)"
+                return [name] + series.map { cell($0, index) }
             }
         )
+    }
+
+    private func cell(_ series: Series, _ index: Int) -> HTML {
+        let value = series.values[index]
+        let link: String? = value == nil || series.links.isEmpty ? nil : series.links[index]
+        return Figure.number(unit.text(value, t), link: link)
     }
 
     // MARK: Drawing

@@ -9,6 +9,12 @@ struct Figure: Component {
     var link: String?
     var isBad = false
 
+    /// Renders a number in a table or a sentence, as a link to its cases if it has one.
+    static func number(_ text: String, link: String?) -> HTML {
+        guard let link else { return "\(text)" }
+        return #"<a class="tally" href="\#(link)">\#(text)</a>"#
+    }
+
     var html: HTML {
         let number: HTML =
             link.map { #"<a href="\#($0)" aria-label="\#(title): \#(value)">\#(value)</a>"# }

@@ -12,6 +12,8 @@ struct HeatMap: Component {
     let hours: BusiestHours
     /// The address of the numbers as CSV.
     let csv: String
+    /// The address of the cases of each hour of the week, from Monday 00:00 on.
+    let links: [String?]
 
     private var title: String { t("Busiest hours") }
 
@@ -64,9 +66,15 @@ struct HeatMap: Component {
             label: title,
             columns: [.init(title: t("Hour"))]
                 + (0..<7).map { .init(title: t.weekday($0), isNumber: true) },
-            rows: (0..<24).map { hour in
-                ["\(BusiestHours.clock(hour))"] + hours.averages.map { "\(text($0[hour]))" }
-            }
+            rows: (0..<24).map(cells)
         )
+    }
+
+    private func cells(_ hour: Int) -> [HTML] {
+        let name: HTML = "\(BusiestHours.clock(hour))"
+        let numbers = hours.averages.enumerated().map { day, averages -> HTML in
+            Figure.number(text(averages[hour]), link: links[day * 24 + hour])
+        }
+        return [name] + numbers
     }
 }

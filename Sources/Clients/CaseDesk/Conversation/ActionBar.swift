@@ -19,7 +19,9 @@ struct ActionBar: Component {
 
     var html: HTML {
         let offered = ActionButton.all.filter(forms.offers)
-        let next = offered.first(where: \.isNext)
+        // A supervisor may review any case, but that is their next step only once it is done.
+        let isAtWork = hasFixedButtons && record.stage != .done
+        let next = offered.first { $0.isNext && ($0.action != "review" || !isAtWork) }
         let fixed = Self.fixed.compactMap(ActionButton.named).map { button -> HTML in
             if offered.contains(where: { $0.action == button.action }) { return forms.html(button) }
             guard hasFixedButtons else { return .nothing }

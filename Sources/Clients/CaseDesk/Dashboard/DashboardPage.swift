@@ -50,6 +50,11 @@ struct DashboardPage {
 
     private func path(to view: DeskView) -> String? { session.seesCases ? view.path : nil }
 
+    /// The scope of today's numbers, for the links to their cases.
+    private var scope: CountScope? {
+        today?.days.map { CountScope(ReportAddress(today: $0.upperBound), session) }
+    }
+
     private var metrics: HTML {
         let oldest = board.lines.map(\.oldestAtMs).min().map {
             Moment.waiting(since: $0, t, session.now).html
@@ -66,7 +71,7 @@ struct DashboardPage {
             value: "\(board.agents.reduce(0) { $0 + $1.inHand })",
             note:
                 "\(t("\(available) agent available", "\(available) agents available", count: available))",
-            link: "#agents"
+            link: path(to: DeskView(.inProgress)) ?? "#agents"
         )
         let all =
             [unassigned, overdueFigure, inProgress].compactMap { $0 } + (today.map(figures) ?? [])
@@ -93,12 +98,12 @@ struct DashboardPage {
     }
 
     private func figures(_ today: CaseReport) -> [Figure] {
-        func figure(_ metric: Metric, _ title: String, _ note: String) -> Figure {
+        func figure(_ metric: Metric, _ title: String, _ note: HTML) -> Figure {
             Figure(
                 title: title,
                 value: metric.text(in: today.total, t),
-                note: "\(note)",
-                link: Self.todayPath
+                note: note,
+                link: scope?.link(metric, in: today.total) ?? Self.todayPath
             )
         }
         let lists = [CaseStatus.pending, .parked].compactMap { status in
@@ -107,33 +112,32 @@ struct DashboardPage {
             }
         }
         let byAI = today.total.resolvedByAI
+        let ofAI = Figure.number(
+            t("and \(byAI) by the AI agent"),
+            link: scope?.link(.resolvedByAI, length: byAI)
+        )
         return [
-            Figure(title: t("Pending or parked"), value: "\(today.now.pending)", note: "\(lists)"),
-            figure(
-                .resolved,
-                t("Resolved today"),
-                byAI > 0 ? t("and \(byAI) by the AI agent") : ""
-            ),
-            figure(.responseMedian, t("First response"), t("Median today")),
-            figure(.slaMet, t("SLA met"), t("Today")),
+            figure(.pending, t("Pending or parked"), "\(lists)"),
+            figure(.resolved, t("Resolved today"), byAI > 0 ? ofAI : HTML.nothing),
+            figure(.responseMedian, t("First response"), "\(t("Median today"))"),
+            figure(.slaMet, t("SLA met"), "\(t("Today"))"),
         ]
     }
 
     private var chart: HTML? {
-        today.map {
-            let csv =
-                "\(ReportAddress.path)/\(ReportChart.volume.rawValue).csv?from=\($0.firstDay)&to=\($0.lastDay)"
-            var chart = ReportChart.volume.chart(
-                of: $0,
-                now: session.now,
-                t,
-                title: t("Today by the hour"),
-                csv: csv
-            )
-            let zone: HTML = #"<span translate="no">\#($0.zone.isEmpty ? "UTC" : $0.zone)</span>"#
-            chart.zoneNote = " · \(t.markup("Time zone: \(zone)"))"
-            return chart.html
-        }
+        guard let today, let scope else { return nil }
+        var chart = ReportChart.volume.chart(
+            of: today,
+            in: scope,
+            now: session.now,
+            t,
+            title: t("Today by the hour"),
+            csv: scope.report.csv(ReportChart.volume.rawValue)
+        )
+        let name = today.zone.isEmpty ? "UTC" : today.zone
+        let zone: HTML = #"<span translate="no">\#(name)</span>"#
+        chart.zoneNote = " · \(t.markup("Time zone: \(zone)"))"
+        return chart.html
     }
 
     // MARK: Overdue cases
@@ -206,14 +210,20 @@ struct DashboardPage {
             let (name, load) = (
                 names[agent.name] ?? agent.name, t("\(agent.inHand) of \(agent.maximum)")
             )
-            return [
+            let list = DeskView(.inProgress).choosing(.assignee, agent.name)
+            let held = Figure.number(load, link: agent.inHand > 0 ? path(to: list) : nil)
+            let cells: [HTML] = [
                 #"<span class="row">\#(Frame.face(name, isOurs: true))\#(link(to: .owner(agent.name), name))</span>"#,
                 #"<span class="row">\#(Account.light(agent.presence))\#(t.word(for: agent.presence))</span>"#,
                 """
                 <span class="row"><progress class="\(agent.inHand >= agent.maximum ? "full" : "")" max="\(max(1, agent.maximum))" \
-                value="\(min(agent.inHand, agent.maximum))" aria-label="\(name): \(load)"></progress>\(load)</span>
+                value="\(min(agent.inHand, agent.maximum))" aria-label="\(name): \(load)"></progress>\(held)</span>
                 """,
-            ] + metrics.map { "\($0.text(in: results[agent.name] ?? Statistics(), t))" }
+            ]
+            let (own, row) = (
+                scope?.row(agent.name, in: .agent), results[agent.name] ?? Statistics()
+            )
+            return cells + metrics.compactMap { own?.number($0, in: row, t) }
         }
         return Table(
             label: t("Agents"),
@@ -233,7 +243,8 @@ struct DashboardPage {
             return [
                 link(to: DeskView.unassigned.choosing(.queue, line.queue), queue),
                 "\(line.team.isEmpty ? t("Supervisors") : team.isEmpty ? line.team : team)",
-                "\(line.waiting)", Moment.waiting(since: line.oldestAtMs, t, session.now).html,
+                Figure.number("\(line.waiting)", link: path(to: cases(of: line))),
+                Moment.waiting(since: line.oldestAtMs, t, session.now).html,
                 "\(why(line.obstacle))",
             ]
         }
@@ -247,6 +258,16 @@ struct DashboardPage {
             rows: rows,
             empty: t("No unassigned cases.")
         )
+    }
+
+    /// The list of one line. A queue has further lines for cases that are escalated to other teams.
+    private func cases(of line: BoardLine) -> DeskView {
+        let list = DeskView.unassigned.choosing(.queue, line.queue)
+        guard board.lines.contains(where: { $0.queue == line.queue && $0.team != line.team }) else {
+            return list
+        }
+        let isOwn = queues.contains { $0.name == line.queue && $0.team == line.team }
+        return list.choosing(.status, (isOwn ? CaseStatus.new : CaseStatus.escalated).label)
     }
 
     private func why(_ obstacle: Obstacle?) -> String {

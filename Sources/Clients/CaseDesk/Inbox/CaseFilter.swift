@@ -87,7 +87,7 @@ extension DeskView {
         case .unassigned: query.statuses = [.new, .escalated]
         case .resolved: (query.owner, query.statuses) = (user, [.resolved, .closed])
         case .allResolved: query.statuses = [.resolved, .closed]
-        case .all: query.statuses = offeredStatuses
+        case .all, .inProgress: query.statuses = offeredStatuses
         case .due: query.order = .due
         case .alerts: query.needsHelpFrom = user
         case .mentions: (query.mentionsMe, query.statuses) = (true, offeredStatuses)

@@ -15,6 +15,8 @@ struct DeskView: Hashable, Sendable {
         /// The resolved and closed cases of all owners. Supervisors and reviewers use this list.
         case allResolved
         case all
+        /// The assigned and open cases of all owners, which the dashboard counts as their load.
+        case inProgress
         /// Cases with an SLA target, earliest first.
         case due
         /// Cases that have a supervisor alert for the user.
@@ -98,6 +100,7 @@ struct DeskView: Hashable, Sendable {
         case .unassigned: [.new, .escalated]
         case .resolved, .allResolved: [.resolved, .closed, .archived]
         case .mentions: CaseFilter.live + [.resolved, .closed]
+        case .inProgress: [.assigned, .open]
         case .trash: []
         case .due, .alerts: CaseFilter.live
         case .mine, .owner: [.assigned, .open, .parked, .pending, .resolved, .closed]
@@ -154,6 +157,7 @@ struct DeskView: Hashable, Sendable {
     private static let names: [Kind: String] = [
         .mine: "mine", .unassigned: "waiting", .resolved: "solved", .allResolved: "all-solved",
         .all: "all", .due: "due", .alerts: "help", .trash: "bin", .mentions: "mentions",
+        .inProgress: "in-progress",
     ]
 
     /// Parses an `address`. Returns nil if it names no list. Unknown choices are left out.

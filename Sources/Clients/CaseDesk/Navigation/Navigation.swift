@@ -161,6 +161,7 @@ extension Language {
         case .unassigned: self("Unassigned")
         case .resolved, .allResolved: self("Resolved", context: "cases")
         case .all: self("All cases")
+        case .inProgress: self("In progress")
         case .due: self("SLA due")
         case .alerts: self("Supervisor alerts")
         case .mentions: self("Mentions")

@@ -8,23 +8,26 @@ struct Breakdown: Component {
     /// The most rows on the page. The CSV file has all of them.
     static let rowsMax = 100
     private static let metrics: [Metric] = [
-        .resolutionAverage, .responseAverage, .created, .resolved, .firstContact, .reopened,
-        .slaMet, .csat, .unassigned, .open, .pending,
+        .resolutionAverage, .responseAverage, .created, .replies, .resolved, .firstContact,
+        .reopened, .slaMet, .csat, .review, .missedCalls, .unassigned, .open, .pending,
     ]
 
     let address: ReportAddress
+    let scope: CountScope
     let names: ReportNames
     let groups: [Statistics]
 
     private var t: Language { names.t }
 
     /// The group with the longest time. Nil unless at least two groups have one to compare.
-    func slowest(in metric: Metric) -> Statistics? {
+    private func slowest(in metric: Metric) -> Statistics? {
         let measured = groups.filter { metric.value(in: $0) != nil && !name(of: $0).isEmpty }
         return measured.count > 1 ? metric.ranking(measured).first : nil
     }
 
-    func title(of row: Statistics) -> String { names.title(of: name(of: row), in: address.by) }
+    private func title(of row: Statistics) -> String {
+        names.title(of: name(of: row), in: address.by)
+    }
 
     private func name(of row: Statistics) -> String { row.name(in: address.by) }
 
@@ -41,7 +44,7 @@ struct Breakdown: Component {
             ? #"<p class="soft">\#(t("The \(Self.rowsMax) slowest of \(groups.count). The CSV file has all."))</p>"#
             : nil
         let note = t(
-            "Slowest first, by average resolution time. Choose a name to see only its cases."
+            "Slowest first, by average resolution time. Choose a name for its own report, or a number for its cases."
         )
         return """
             <section id="breakdown"><header><h2>\(t("Breakdown"))</h2>\
@@ -60,10 +63,21 @@ struct Breakdown: Component {
         }
     }
 
+    private func isShown(_ metric: Metric) -> Bool {
+        let isOfAgents = address.by == .agent || address.filters[.agent] != nil
+        let isUsed = groups.contains { $0[metric.list] > 0 }
+        switch metric {
+        case .created: return !isOfAgents
+        case .missedCalls: return !isOfAgents && isUsed
+        case .replies: return address.by != .tag && address.filters[.tag] == nil
+        case .review: return isOfAgents || isUsed
+        default: return true
+        }
+    }
+
     private var table: Table {
         let rows = Metric.resolutionAverage.ranking(groups).prefix(Self.rowsMax)
-        let isOfAgents = address.by == .agent || address.filters[.agent] != nil
-        let metrics = Self.metrics.filter { $0 != .created || !isOfAgents }
+        let metrics = Self.metrics.filter(isShown)
         let titles = metrics.map { $0 == .pending ? t("Pending or parked") : $0.title(t) }
         let columns = metrics.map { cells($0, Array(rows)) }
         return Table(
@@ -82,17 +96,24 @@ struct Breakdown: Component {
             #"<a class="link" href="\#(address.narrowed(to: name(of: row)).path)">\#(title(of: row))</a>"#
     }
 
-    /// A time has a bar, and the longest one a word too.
+    private func number(_ metric: Metric, _ row: Statistics) -> HTML {
+        scope.row(name(of: row), in: address.by).number(metric, in: row, t)
+    }
+
+    /// A time has a bar, and the longest one a word too. Its part in business hours stands below it.
     private func cells(_ metric: Metric, _ rows: [Statistics]) -> [HTML] {
-        guard metric.unit == .seconds else { return rows.map { "\(metric.text(in: $0, t))" } }
+        guard let business = metric.inBusinessHours else { return rows.map { number(metric, $0) } }
         let (longest, slowest) = (rows.compactMap(metric.value).max() ?? 0, slowest(in: metric))
-        return rows.map { row in
+        let differs = rows.contains { business.value(in: $0) != metric.value(in: $0) }
+        return rows.map { row -> HTML in
             guard let value = metric.value(in: row) else { return "\(MetricUnit.unmeasured)" }
             let mark: HTML? =
                 row == slowest ? #"<small class="late">\#(t("Slowest"))</small>"# : nil
+            let text = t("\(business.text(in: row, t)) in business hours")
+            let below: HTML? = differs ? "<small>\(text)</small>" : nil
             return """
                 <span class="row"><progress class="\(mark == nil ? "" : "full")" max="\(max(1, Int(longest)))" \
-                value="\(Int(value))" aria-hidden="true"></progress>\(metric.text(in: row, t))\(mark)</span>
+                value="\(Int(value))" aria-hidden="true"></progress>\(number(metric, row))\(mark)</span>\(below)
                 """
         }
     }

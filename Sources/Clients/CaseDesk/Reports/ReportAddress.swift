@@ -16,6 +16,14 @@ struct ReportAddress {
     private(set) var filters: [StatisticsDimension: String] = [:]
     private(set) var today: ReportDay
 
+    /// The report on today.
+    init(today: ReportDay) {
+        self.today = today
+        period = .today
+        days = today...today
+        by = .queue
+    }
+
     /// Reads a query, and rejects the fields of `form` that make no sense.
     init(_ form: inout Form, today: ReportDay) {
         let t = form.t
@@ -49,9 +57,11 @@ struct ReportAddress {
         dimension != .tag || filters[.tag] == nil
     }
 
-    /// False if the cluster has dropped some of these days' statistics.
-    func isKept(_ days: ClosedRange<ReportDay>) -> Bool {
-        today - days.lowerBound < ClosedRange<ReportDay>.lengthMax
+    /// The same report on dates that don't follow the calendar.
+    func showing(days: ClosedRange<ReportDay>) -> ReportAddress {
+        var address = self
+        (address.period, address.days) = (nil, days)
+        return address
     }
 
     func showing(_ period: ReportPeriod) -> ReportAddress {
@@ -99,13 +109,9 @@ struct ReportAddress {
 
     /// The link to a table's CSV. It names the dates, so that after midnight it still gives the
     /// numbers that are on the screen.
-    func csv(_ table: String) -> String {
-        var fixed = self
-        fixed.period = nil
-        return "\(Self.path)/\(table).csv?\(fixed.query)"
-    }
+    func csv(_ table: String) -> String { "\(Self.path)/\(table).csv?\(showing(days: days).query)" }
 
-    private var query: String {
+    var query: String {
         let when =
             period.map { "period=\($0.rawValue)" }
             ?? "from=\(days.lowerBound)&to=\(days.upperBound)"

@@ -7,8 +7,11 @@ import Translations
 enum ReportChart: String, CaseIterable {
     case volume, backlog
     case firstResponse = "first-response"
-    case resolution, quality
-    case satisfaction, reopened
+    case resolution
+    case firstResponseBusiness = "first-response-business"
+    case resolutionBusiness = "resolution-business"
+    case quality, satisfaction, reopened, replies
+    case missedCalls = "missed-calls"
     case aiAgent = "resolved-by-ai"
 
     var metrics: [Metric] {
@@ -17,10 +20,24 @@ enum ReportChart: String, CaseIterable {
         case .backlog: [.backlog, .open, .pending]
         case .firstResponse: [.responseAverage, .responseMedian, .responseP90]
         case .resolution: [.resolutionAverage, .resolutionMedian, .resolutionP90]
+        case .firstResponseBusiness: Self.firstResponse.metrics.compactMap(\.inBusinessHours)
+        case .resolutionBusiness: Self.resolution.metrics.compactMap(\.inBusinessHours)
+        case .replies: [.replies]
+        case .missedCalls: [.missedCalls]
         case .quality: [.slaMet, .firstContact]
         case .satisfaction: [.csat]
         case .reopened: [.reopened]
         case .aiAgent: [.resolvedByAI]
+        }
+    }
+
+    /// False for a chart that would repeat another, or is about something that the team doesn't use.
+    func isShown(for total: Statistics) -> Bool {
+        switch self {
+        case .firstResponseBusiness: total.firstAnswerBusiness != total.firstAnswer
+        case .resolutionBusiness: total.solutionBusiness != total.solution
+        case .replies, .missedCalls, .aiAgent: total[metrics[0].list] > 0
+        default: true
         }
     }
 
@@ -31,7 +48,9 @@ enum ReportChart: String, CaseIterable {
         case .firstResponse: t("First response")
         case .resolution: t("Resolution time")
         case .quality: t("SLA met and first-contact resolution")
-        case .satisfaction, .reopened, .aiAgent: metrics[0].title(t)
+        case .firstResponseBusiness: t("\(t("First response")) in business hours")
+        case .resolutionBusiness: t("\(t("Resolution time")) in business hours")
+        case .satisfaction, .reopened, .replies, .missedCalls, .aiAgent: metrics[0].title(t)
         }
     }
 
@@ -52,6 +71,7 @@ enum ReportChart: String, CaseIterable {
     /// Draws the report's series. Hours after `now` stay empty.
     func chart(
         of report: CaseReport,
+        in scope: CountScope,
         now: Date,
         _ t: Language,
         title: String? = nil,
@@ -62,6 +82,14 @@ enum ReportChart: String, CaseIterable {
             unit == .seconds
             ? [t("Average"), t("Median"), t("90th percentile")] : metrics.map { $0.title(t) }
         let past = report.pointsBegun(at: now)
+        let scopes = scope.points(of: report)
+        let series = zip(names, metrics).map { name, metric -> Chart.Series in
+            let values: [Double?] = report.series.enumerated().map {
+                $0 < past ? metric.value(in: $1) : nil
+            }
+            let links: [String?] = zip(scopes, report.series).map { $0.link(metric, in: $1) }
+            return Chart.Series(name: name, values: values, links: links)
+        }
         return Chart(
             t: t,
             id: rawValue,
@@ -69,14 +97,7 @@ enum ReportChart: String, CaseIterable {
             note: note(t, report.interval),
             labelsTitle: t.word(for: report.interval),
             labels: report.series.map { t.labels(of: $0, in: report) },
-            series: zip(names, metrics).map { name, metric in
-                .init(
-                    name: name,
-                    values: report.series.enumerated().map {
-                        $0 < past ? metric.value(in: $1) : nil
-                    }
-                )
-            },
+            series: series,
             unit: unit,
             hasLines: unit != .count || self == .backlog,
             csv: csv

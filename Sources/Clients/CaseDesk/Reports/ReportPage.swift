@@ -3,14 +3,16 @@ import CaseLabels
 import Translations
 import WebPages
 
-/// Shows the metrics of a period: first the answers to the common questions, then the details.
+/// Shows the metrics of a period. Each number leads to its cases.
 struct ReportPage {
-    /// `previous` is the period to compare with.
-    typealias Results = (report: CaseReport, previous: CaseReport?)
+    /// `previous` is the period to compare with, and `ratings` are the latest ones.
+    typealias Results = (report: CaseReport, previous: CaseReport?, ratings: [CountedCase])
 
+    private static let ratingsShown = 5
     private static let figures: [Metric] = [
-        .created, .resolved, .resolutionAverage, .firstContact, .reopened, .resolvedByAI,
-        .responseAverage, .responseMedian, .responseP90, .slaMet, .csat, .backlog,
+        .created, .resolved, .reopened, .resolvedByAI, .backlog,
+        .responseAverage, .responseMedian, .responseP90, .resolutionAverage, .firstContact,
+        .slaMet, .csat, .review, .replies, .missedCalls,
     ]
 
     let session: Session
@@ -22,6 +24,7 @@ struct ReportPage {
     let results: Results?
 
     private var t: Language { session.t }
+    private var whole: CountScope { CountScope(address, session) }
 
     var html: HTML {
         let periods = ReportPeriod.allCases.map {
@@ -55,11 +58,7 @@ struct ReportPage {
         let compared = results.previous?.days.map {
             " · " + t("Previous period: \(t.text(of: $0))")
         }
-        let chosen = ReportAddress.dimensions.compactMap { dimension in
-            address.filters[dimension].map {
-                " · \(t.word(for: dimension)): \(names.title(of: $0, in: dimension))"
-            }
-        }
+        let chosen = names.filters(of: address).map { " · \($0)" }
         return """
             <p><b>\(t.text(of: address.days))\(chosen.joined())</b> <span class="soft">\(t.markup("Time zone: \(zone)"))\(compared ?? "")</span></p>\(limits)
             """
@@ -68,14 +67,12 @@ struct ReportPage {
     /// Says why numbers are missing.
     private var limits: [HTML] {
         let ofAgent = t(
-            "New cases have no agent yet, so Created and the busiest hours are left out."
+            "New cases and missed calls have no agent, so they and the busiest hours are left out."
         )
-        let ofAge = t(
-            "Statistics are kept for \(ClosedRange<ReportDay>.lengthMax) days. Earlier days are empty."
-        )
+        let ofTag = t("Replies are not counted by tag.")
         return [
             address.filters[.agent] == nil ? nil : ofAgent,
-            address.isKept(address.days) ? nil : ofAge,
+            address.filters[.tag] == nil ? nil : ofTag,
         ]
         .compactMap { $0.map { #"<p class="soft">\#($0)</p>"# } }
     }
@@ -110,70 +107,91 @@ struct ReportPage {
     }
 
     private func content(_ results: Results) -> HTML {
-        let report = results.report
-        let breakdown = Breakdown(address: address, names: names, groups: report.groups)
-        let hours = BusiestHours(report)
-        let heatMap = HeatMap(t: t, hours: hours, csv: address.csv("hours"))
-        let charts = ReportChart.allCases.filter { $0 != .aiAgent || report.total.resolvedByAI > 0 }
-            .map {
-                $0.chart(of: report, now: session.now, t, csv: address.csv($0.rawValue)).html
-            }
+        let (report, whole) = (results.report, self.whole)
+        let breakdown = Breakdown(
+            address: address,
+            scope: whole,
+            names: names,
+            groups: report.groups
+        )
+        let charts = ReportChart.allCases.filter { $0.isShown(for: report.total) }.map {
+            $0.chart(of: report, in: whole, now: session.now, t, csv: address.csv($0.rawValue)).html
+        }
         return """
-            \(findings(breakdown, hours))<section><h2 class="unseen">\(t("Summary"))</h2>\
+            <section><h2 class="unseen">\(t("Summary"))</h2>\
             <dl class="figures">\(Self.figures.map { figure($0, results).html })</dl><p class="row">\
             <a class="csv" href="#definitions">\(t("How the metrics are defined"))</a>\
             \(Chart.download(t, address.csv("summary"), of: t("Summary")))</p></section>
-            \(breakdown)\(address.filters[.agent] == nil ? heatMap.html : nil)<div class="charts">\(charts)</div>\(definitions)
+            \(breakdown)\(ratings(results.ratings))\(heatMap(report))<div class="charts">\(charts)</div>\(definitions)
             """
     }
 
-    /// Says in words which group was slowest, and when the most cases come.
-    private func findings(_ breakdown: Breakdown, _ hours: BusiestHours) -> HTML? {
-        let dates = t.text(of: address.days)
-        let period = address.period.map { "\($0.title(t)) · \(dates)" } ?? dates
-        func finding(_ section: String, _ sentence: String, _ detail: String) -> HTML {
-            ##"<li><a href="#\##(section)"><span class="soft">\##(period)</span><b>\##(sentence)</b><span class="soft">\##(detail)</span></a></li>"##
+    private func heatMap(_ report: CaseReport) -> HTML? {
+        guard address.filters[.agent] == nil else { return nil }
+        let links: [String?] = report.busiestHours.enumerated().map { index, count in
+            whole.hour(index % 24, on: index / 24).link(.created, length: count)
         }
-        var all = [Metric.resolutionAverage, .responseAverage].compactMap { metric -> HTML? in
-            guard let row = breakdown.slowest(in: metric) else { return nil }
-            let name = breakdown.title(of: row)
-            let sentence =
-                metric == .resolutionAverage
-                ? t("Slowest to resolve: \(name)") : t("Slowest to respond: \(name)")
-            return finding("breakdown", sentence, "\(metric.title(t)): \(metric.text(in: row, t))")
-        }
-        if let peak = hours.peak, let sentence = hours.sentence(t) {
-            let average = MetricUnit.average.text(peak.average, t)
-            all.append(
-                finding("hours", sentence, t("New cases in that hour, on average: \(average)"))
-            )
-        }
-        return all.isEmpty ? nil : #"<ul class="findings">\#(all)</ul>"#
+        return HeatMap(t: t, hours: BusiestHours(report), csv: address.csv("hours"), links: links)
+            .html
+    }
+
+    /// Shows the latest comments, or the latest ratings if none has a comment.
+    private func ratings(_ latest: [CountedCase]) -> HTML? {
+        let readable = latest.filter { $0.caseID != nil }
+        guard !readable.isEmpty else { return nil }
+        let commented = readable.filter { !$0.comment.isEmpty }
+        let lines = Array((commented.isEmpty ? readable : commented).prefix(Self.ratingsShown))
+        let title = commented.isEmpty ? t("Latest ratings") : t("Latest ratings with a comment")
+        return """
+            <section id="ratings"><h2>\(title)</h2>\(CountedTable(count: .ratings, lines: lines, names: names))\
+            <a class="csv" href="\(whole.path(.ratings))">\(t("Show all ratings"))</a></section>
+            """
     }
 
     private func figure(_ metric: Metric, _ results: Results) -> Figure {
         let total = results.report.total
-        var notes: [String] = []
-        if metric == .backlog {
-            notes.append(
-                t(
-                    "\(total.waiting) unassigned, \(total.open) open, \(total.pending) pending or parked"
-                )
-            )
-        } else if metric == .csat, total.surveys > 0 {
-            let (count, rating) = (total.surveys, Metric.rating.text(in: total, t))
-            notes.append(
-                t("\(count) rating, \(rating)", "\(count) ratings, \(rating)", count: count)
-            )
+        var notes: [HTML] = []
+        let counts = parts(of: metric, in: total).map { count, text -> HTML in
+            Figure.number(text, link: whole.link(count, length: total[count]))
         }
-        if let previous = results.previous {
-            notes.append(t("Previous: \(metric.text(in: previous.total, t))"))
+        if !counts.isEmpty { notes.append(#"<span class="parts">\#(counts)</span>"#) }
+        if let business = metric.inBusinessHours, business.value(in: total) != nil {
+            notes.append("\(t("\(business.text(in: total, t)) in business hours"))")
+        }
+        if let previous = results.previous, let days = previous.days {
+            let number = whole.days(days).number(metric, in: previous.total, t)
+            notes.append(t.markup("Previous: \(number)"))
         }
         return Figure(
             title: metric.title(t),
             value: metric.text(in: total, t),
-            note: "\(notes.map { "<div>\($0)</div>" as HTML })"
+            note: "\(notes.map { "<div>\($0)</div>" as HTML })",
+            link: whole.link(metric, in: total)
         )
+    }
+
+    /// Returns the counts that make up a metric, each with its text.
+    private func parts(of metric: Metric, in total: Statistics) -> [(ReportCount, String)] {
+        let all: [(ReportCount, String)]
+        switch metric {
+        case .backlog:
+            all = [
+                (.unassigned, t("\(total.waiting) unassigned")), (.open, t("\(total.open) open")),
+                (.pending, t("\(total.pending) pending or parked")),
+            ]
+        case .slaMet:
+            let missed = total[.slaMissed]
+            all = [(.slaMet, t("\(total.inTime) met")), (.slaMissed, t("\(missed) missed"))]
+        case .csat:
+            let (count, rating) = (total.surveys, Metric.rating.text(in: total, t))
+            let text = t("\(count) rating, \(rating)", "\(count) ratings, \(rating)", count: count)
+            all = [(.ratings, text)]
+        case .review:
+            let count = total.reviews
+            all = [(.reviews, t("\(count) review", "\(count) reviews", count: count))]
+        default: all = []
+        }
+        return all.filter { total[$0.0] > 0 }
     }
 
     private var definitions: HTML {

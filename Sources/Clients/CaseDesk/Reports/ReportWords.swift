@@ -23,6 +23,15 @@ struct ReportNames {
         name.isEmpty && dimension == .agent ? t("No agent") : titles[dimension]?[name] ?? name
     }
 
+    /// Names each filter of a report, as in `Queue: Billing`.
+    func filters(of address: ReportAddress) -> [String] {
+        ReportAddress.dimensions.compactMap { dimension in
+            address.filters[dimension].map {
+                "\(t.word(for: dimension)): \(title(of: $0, in: dimension))"
+            }
+        }
+    }
+
     /// The choices of a filter. They include the chosen one, even if it has been removed.
     func options(_ dimension: StatisticsDimension, chosen: String) -> [Field.Option] {
         let names = Set(titles[dimension, default: [:]].keys).union([chosen]).subtracting([""])

@@ -8,7 +8,7 @@ struct AssistantCommand: AsyncParsableCommand {
         subcommands: [
             SuggestCommand.self, EvaluateCommand.self, DraftReplyCommand.self,
             SummarizeCommand.self, TestEndpointsCommand.self,
-            AssistantReportCommand.self, OpenQuestionsCommand.self,
+            AssistantReportCommand.self, AssistedCasesCommand.self, OpenQuestionsCommand.self,
         ]
     )
 }

@@ -52,6 +52,51 @@ extension AssistantReport {
     }
 }
 
+struct AssistedCasesCommand: SessionCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "cases",
+        abstract: "List the cases behind a number of the AI agent's report.",
+        discussion: """
+            Times are those of the cases' creation, in UTC. Needs a supervisor's token.
+
+            EXAMPLES
+              casectl assistant cases handed-over --days 7
+              casectl assistant cases resolved --article bulb --csv
+            """
+    )
+
+    @Argument(help: "The number: \(AssistedKind.choices).", transform: AssistedKind.parse)
+    var kind: AssistedKind
+
+    @Option(help: "The number of days, including today.")
+    var days: UInt32 = 30
+
+    @Option(help: "Only the cases of this article.")
+    var article = ""
+
+    @Option(
+        help: "Only hand-overs for this reason: \(HandOverReason.choices).",
+        transform: HandOverReason.parse
+    )
+    var reason: HandOverReason?
+
+    @Flag(help: "Print comma-separated values, for a spreadsheet.")
+    var csv = false
+
+    @OptionGroup var global: GlobalOptions
+
+    func run(_ session: Session) async throws {
+        var request = AssistedCasesRequest()
+        (request.kind, request.days) = (kind, days)
+        (request.article, request.reason) = (article, reason)
+        try await StatsOutput(session: session, isCSV: csv).writeCases { token in
+            request.pageToken = token
+            let page = try await session.client.assistantReports.assistedCases(request)
+            return (page.cases.map { CountedCase(assisted: $0) }, page.nextPageToken)
+        }
+    }
+}
+
 struct OpenQuestionsCommand: SessionCommand {
     static let configuration = CommandConfiguration(
         commandName: "questions",

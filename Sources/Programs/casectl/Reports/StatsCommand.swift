@@ -19,6 +19,7 @@ struct StatsCommand: SessionCommand {
               casectl stats --from 2026-03-01 --to 2026-03-31 --queue billing -o json
               casectl stats --days 30 --by day --by agent
               casectl stats --days 365 --csv > year.csv
+              casectl stats --period this-month --queue billing --cases sla-missed
             """
     )
 
@@ -78,6 +79,21 @@ struct StatsCommand: SessionCommand {
     @Flag(help: "Show the new cases in each hour of the week, on average.")
     var busiestHours = false
 
+    @Option(
+        help: "List the cases behind a count: \(ReportCount.choices). Not for admins.",
+        transform: ReportCount.parse
+    )
+    var cases: ReportCount?
+
+    @Flag(help: "With --cases: only what counts for no agent.")
+    var withoutAgent = false
+
+    @Option(help: "With --cases: only this day of each week, from 1 for Monday to 7.")
+    var weekday: UInt32?
+
+    @Option(help: "With --cases: only this hour of each day, from 0 to 23.")
+    var hour: UInt32?
+
     @Flag(help: "Print comma-separated values, for a spreadsheet.")
     var csv = false
 
@@ -99,8 +115,11 @@ struct StatsCommand: SessionCommand {
         if let days, !(1...ClosedRange<ReportDay>.lengthMax).contains(Int(days)) {
             throw ValidationError("--days: from 1 to \(ClosedRange<ReportDay>.lengthMax)")
         }
-        guard [!by.isEmpty, total, busiestHours].count(where: \.self) <= 1 else {
-            throw ValidationError("--by, --total and --busiest-hours exclude each other")
+        guard [!by.isEmpty, total, busiestHours, cases != nil].count(where: \.self) <= 1 else {
+            throw ValidationError("--by, --total, --busiest-hours and --cases exclude each other")
+        }
+        if cases == nil, withoutAgent || weekday != nil || hour != nil {
+            throw ValidationError("--without-agent, --weekday and --hour need --cases")
         }
         if busiestHours, !agent.isEmpty {
             throw ValidationError("--busiest-hours counts new cases, which have no --agent yet")
@@ -112,7 +131,9 @@ struct StatsCommand: SessionCommand {
 
     func run(_ session: Session) async throws {
         let output = StatsOutput(session: session, isCSV: csv)
-        let report = try await session.client.cases.report(request(session)).attributed(to: agent)
+        let request = try await self.request(session)
+        if cases != nil { return try await list(request, output) }
+        let report = try await session.client.cases.report(request).attributed(to: request)
         if by.count > 1 {
             let keys = ReportCSV.Key.series(report.interval) + dimensions.map { .group($0) }
             try output.write(report.groups, keys: keys)
@@ -126,6 +147,21 @@ struct StatsCommand: SessionCommand {
         } else {
             let keys = ReportCSV.Key.series(report.interval)
             try output.write(report.series, keys: keys, below: report.overview)
+        }
+    }
+
+    private func list(_ report: ReportRequest, _ output: StatsOutput) async throws {
+        var request = ReportCasesRequest()
+        request.report = report
+        request.count = cases
+        request.withoutAgent = withoutAgent
+        request.weekday = weekday ?? 0
+        request.hour = hour
+        request.pageSize = 500
+        try await output.writeCases { token in
+            request.pageToken = token
+            let page = try await output.session.client.cases.reportCases(request)
+            return (page.cases, page.nextPageToken)
         }
     }
 

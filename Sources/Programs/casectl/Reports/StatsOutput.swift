@@ -9,6 +9,7 @@ struct StatsOutput {
         ("BACKLOG", .backlog), ("AVG RESOLUTION", .resolutionAverage),
         ("AVG FIRST RESPONSE", .responseAverage), ("FIRST CONTACT", .firstContact),
         ("SLA MET", .slaMet), ("CSAT", .csat), ("BY AI AGENT", .resolvedByAI),
+        ("REPLIES", .replies),
     ]
 
     let session: Session
@@ -33,6 +34,25 @@ struct StatsOutput {
             )
         }
         try Terminal.write(heading + table.text)
+    }
+
+    /// Writes a list of cases. `read` takes a page's token, and returns its lines and the next token.
+    func writeCases(_ read: (String) async throws -> ([CountedCase], String)) async throws {
+        var table = Table("CASE", "TIME", "QUEUE", "AGENT", "TITLE", "DETAILS")
+        var token = ""
+        repeat {
+            let (lines, next) = try await read(token)
+            if isCSV {
+                let header = token.isEmpty ? ReportCSV.casesHeader : ""
+                try Terminal.write(header + ReportCSV.lines(lines))
+            } else if session.format == .table {
+                for line in lines { table.add(line.cells) }
+            } else {
+                for line in lines { try Terminal.write(line.json.text + "\n") }
+            }
+            token = next
+        } while !token.isEmpty
+        if !isCSV, session.format == .table { try Terminal.write(table.text) }
     }
 
     func writeTotal(of report: CaseReport) throws {
@@ -86,6 +106,26 @@ extension CaseReport {
     private static func sparkline(_ values: [Double]) -> String {
         let (bars, highest) = (Array("▁▂▃▄▅▆▇█"), max(1, values.max() ?? 1))
         return String(values.map { bars[Int($0 * Double(bars.count - 1) / highest)] })
+    }
+}
+
+extension CountedCase {
+    fileprivate var cells: [String] {
+        guard caseID != nil else {
+            return ["", localTime, queue, agent, isErased ? "(erased)" : "(not yours to read)", ""]
+        }
+        return [number.description, localTime, queue, agent, title, details]
+    }
+
+    private var details: String {
+        func time(_ milliseconds: UInt64) -> String {
+            MetricUnit.seconds.text(Double(milliseconds) / 1_000, .english)
+        }
+        if let target { return "\(target.label) \(isMet ? "met" : "missed")" }
+        if let durationMs, let businessMs {
+            return "\(time(durationMs)), \(time(businessMs)) in business hours"
+        }
+        return rating == 0 ? "" : "\(rating) of 5 \(comment)"
     }
 }
 

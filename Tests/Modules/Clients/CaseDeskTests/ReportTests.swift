@@ -21,6 +21,8 @@ import WebPages
         (.lastWeek, "2026-12-27", "2026-12-14...2026-12-20", "2026-12-07...2026-12-13"),
         (.lastWeek, "2026-12-28", "2026-12-21...2026-12-27", "2026-12-14...2026-12-20"),
         (.last30Days, "2026-12-30", "2026-12-01...2026-12-30", "2026-11-01...2026-11-30"),
+        (.thisMonth, "2026-12-22", "2026-12-01...2026-12-22", "2026-11-01...2026-11-22"),
+        (.thisMonth, "2027-03-31", "2027-03-01...2027-03-31", "2027-02-01...2027-02-28"),
         (.lastMonth, "2028-03-31", "2028-02-01...2028-02-29", "2028-01-01...2028-01-31"),
         (.last12Months, "2026-03-31", "2025-04-01...2026-03-31", "2024-04-01...2025-03-31"),
     ])
@@ -38,7 +40,7 @@ import WebPages
     @Test(arguments: [
         ("2027-02-29", "", "from"), ("1 March", "", "from"), ("", "2028-01-01", "from"),
         ("2028-01-01", "2028-13-01", "to"), ("2028-02-02", "2028-02-01", "to"),
-        ("2028-03-02", "2028-03-09", "from"), ("2027-01-26", "", "from"),
+        ("2028-03-02", "2028-03-09", "from"), ("2018-01-26", "", "from"),
         ("0001-01-01", "", "from"),
     ])
     func badDatesAreRefusedAtTheirField(from: String, to: String, field: String) throws {
@@ -74,7 +76,7 @@ import WebPages
     }
 
     @Test func anAgentsReportHasNoCountOfCreatedCases() {
-        let total = CaseReport().attributed(to: "eva").total
+        let total = CaseReport().attributed(to: .with { $0.agent = "eva" }).total
         #expect([Metric.created, .resolved].map { $0.value(in: total) } == [nil, 0])
     }
 
@@ -97,6 +99,24 @@ import WebPages
 
                 """#
         )
+    }
+
+    @Test func eachPointOfASeriesOpensItsOwnTime() throws {
+        var form = Form(.english, FormValues(["from": "2026-10-20", "to": "2026-10-28"]))
+        let scope = CountScope(&form, today: try #require(ReportDay("2026-12-01")))
+        var report = CaseReport()
+        (report.firstDay, report.lastDay) = ("2026-10-20", "2026-10-28")
+        report.interval = .week
+        report.series = ["2026-10-20", "2026-10-26"].map { day in Statistics.with { $0.day = day } }
+        let weeks: [String] = scope.points(of: report).map { "\($0.report.days)" }
+        #expect(weeks == ["2026-10-20...2026-10-25", "2026-10-26...2026-10-28"])
+        report.interval = .hour
+        report.series = [UInt32(1), 2, 2, 3].map { hour in
+            Statistics.with { ($0.day, $0.hour) = ("2026-10-25", hour) }
+        }
+        let hours = scope.points(of: report)
+        #expect(hours.map(\.part.occurrence) == [0, 1, 2, 0])
+        #expect(hours[2].path(.created).hasSuffix("to=2026-10-25&by=queue&hour=2&occurrence=2"))
     }
 
     @Test func aWeekdayIsNotBusiestBecauseThePeriodHasItTwice() {

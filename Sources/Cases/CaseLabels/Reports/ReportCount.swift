@@ -1,0 +1,77 @@
+import CaseAPI
+import FoundationEssentials
+import Translations
+
+extension Statistics {
+    /// Returns one of the counts, which is also the length of its list.
+    package subscript(count: ReportCount) -> UInt64 {
+        switch count {
+        case .created: created
+        case .resolved: resolved
+        case .closed: closed
+        case .reopened: reopened
+        case .resolvedByAI: resolvedByAI
+        case .firstContact: solvedAtOnce
+        case .firstResponses: firstAnswer.count
+        case .noReplyNeeded: thanks
+        case .slaTargets: promised
+        case .slaMet: inTime
+        case .slaMissed: promised - min(promised, inTime)
+        case .ratings: surveys
+        case .satisfied: satisfied
+        case .dissatisfied: surveys - min(surveys, satisfied)
+        case .replies: replies
+        case .missedCalls: missedCalls
+        case .reviews: reviews
+        case .unassigned: waiting
+        case .open: open
+        case .pending: pending
+        case .backlog: waiting + open + pending
+        }
+    }
+}
+
+extension ReportCount {
+    package func title(_ t: Language) -> String {
+        switch self {
+        case .created: t("Created", context: "cases")
+        case .resolved: t("Resolved", context: "cases")
+        case .closed: t("Closed", context: "cases")
+        case .reopened: t("Reopened", context: "cases")
+        case .resolvedByAI: t("Resolved by the AI agent")
+        case .firstContact: t("First-contact resolution")
+        case .firstResponses: t("First responses")
+        case .noReplyNeeded: t("No reply needed")
+        case .slaTargets: t("SLA targets")
+        case .slaMet: t("SLA met")
+        case .slaMissed: t("SLA missed")
+        case .ratings: t("Satisfaction ratings")
+        case .satisfied: t("Good ratings")
+        case .dissatisfied: t("Other ratings")
+        case .replies: t("Replies")
+        case .missedCalls: t("Missed calls")
+        case .reviews: t("Reviews")
+        case .unassigned: t("Unassigned")
+        case .open: t("Open", context: "cases")
+        case .pending: t("Pending", context: "cases")
+        case .backlog: t("Backlog")
+        }
+    }
+}
+
+extension CountedCase {
+    /// The line of a case in the AI agent's report, which counts it at its creation, in UTC.
+    package init(assisted record: Case) {
+        self.init()
+        (caseID, number) = (record.id, record.number)
+        (title, status) = (record.title, record.status)
+        let names = [record.requester.name, record.requester.address, record.requester.phone]
+        customer = names.first { !$0.isEmpty } ?? ""
+        atMs = record.createdAtMs
+        let date = Date(timeIntervalSince1970: Double(record.createdAtMs / 1_000))
+        let text = Date.ISO8601FormatStyle().format(date)
+        localTime = "\(text.prefix(10)) \(text.dropFirst(11).prefix(5))"
+        (queue, team) = (record.queue, record.team)
+        (agent, channel) = (record.owner, record.channel)
+    }
+}
