@@ -1,5 +1,5 @@
-/// A parsed text of staff's: `Markdown(article.text).html()`, `Markdown(message: text).plainText()`.
-/// Any input is valid.
+/// A parsed text of staff's: `Markdown(article.text).html()`, or
+/// `Markdown(message: text).plainText()`. Any input is valid.
 package struct Markdown: Sendable {
     /// Begins the address of an image that is a file of the message.
     package static let imageScheme = "attachment:"

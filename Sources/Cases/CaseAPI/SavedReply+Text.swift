@@ -9,7 +9,8 @@ extension SavedReply {
     }
 
     /// Returns the text with `{customer}`, `{first_name}`, `{agent}` and `{number}` filled in.
-    /// The text is Markdown, and a name adds no markup to it. Without a customer's name, the space before its placeholder goes too. Without `number`, its
+    /// The text is Markdown, and a name adds no markup to it.
+    /// Without a customer's name, the space before its placeholder goes too. Without `number`, its
     /// placeholder stays, and the cluster fills it in when it creates the case.
     public func text(customer: Greeting, agent: String, number: CaseNumber? = nil) -> String {
         let text = self.text.replacing("{number}", with: number?.digits ?? "{number}")

@@ -196,7 +196,7 @@ def test_a_suspended_chat_promises_no_reply_and_goes_on_once_it_is_restored(node
     expect(ann.frame.locator("#hand-over")).to_be_empty()
 
 
-def test_attachments_typing_an_address_and_limits_work_without_storage(node, browser, shop, sam, protocol):
+def test_attachments_typing_an_address_and_limits_work_without_storage(node, browser, shop, sam, protocol, tmp_path):
     node.ctl("queue", "set", "default", "--address", "help@example.com")
     node.ctl("settings", "set", "visitor-cases", "1")
     ann = Visitor(browser)
@@ -230,6 +230,11 @@ def test_attachments_typing_an_address_and_limits_work_without_storage(node, bro
     ann.frame.get_by_role("button", name="Save").click()
     ann.see("Replies that you miss here go to ann@example.com.")
     assert sam.do("show", case)[0]["requester"]["address"] == "ann@example.com"
+
+    (tmp_path / "switch.png").write_bytes(PIXEL)
+    sam.do("comment", case, "Press **here**: ![The switch](attachment:switch.png)", "--attach", str(tmp_path / "switch.png"))
+    expect(ann.frame.locator(".bubble img[alt='The switch']")).to_have_js_property("naturalWidth", 1)
+    expect(ann.frame.get_by_role("button", name="switch.png")).to_have_count(0)
 
     # A rejected solution gets a question.
     sam.do("resolve", case, "Turn it off and on.")

@@ -101,6 +101,34 @@ import Testing
         }
     }
 
+    @Test func unseenChatRepliesEachShowTheirOwnImageInOneEmail() async throws {
+        try await withOffice { office, node in
+            let outbox = try await office.openOutbox()
+            try await node.ctl("widget add shop --site https://shop.example.com")
+            let chat = try await node.beginChat("It is dark", ["address": "ann@kund.example"])
+            for number in 0..<2 {
+                try node.directory.write("\(Self.picture) \(number)", to: "shot.gif")
+                let command = "case comment \(chat.id) --attach shot.gif --text"
+                try await node.ctl(command, Self.withImage, as: office.sam)
+            }
+            node.advance(by: .hours(1))
+            let email = try await outbox.email { $0.text.contains("[the switch]") }
+            check(email.html, has: #"src="cid:file-0@casecluster""#)
+            check(email.html, has: #"src="cid:file-1@casecluster""#)
+        }
+    }
+
+    @Test func aSignatureWithoutAnAgentKeepsItsMarkupWhole() async throws {
+        try await withOffice { _, node in
+            try await node.set("centre-name", to: "Tallvik")
+            try await node.set("signature", to: "**{agent}** at _{company}_")
+            let eva = try await node.signIn("eva")
+            try await eva.visit("/email/frame?kind=acknowledgement")
+            eva.see(["Tallvik"], in: "p > em")
+            eva.see(no: "**")
+        }
+    }
+
     @Test func aScheduledReplyAndANewCaseSendTheirImages() async throws {
         try await withOffice { office, node in
             let (outbox, id) = try await (office.openOutbox(), office.open("Dark hall"))

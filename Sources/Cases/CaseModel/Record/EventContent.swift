@@ -15,8 +15,8 @@ extension CaseEvent {
         }
     }
 
-    /// The event's message if it is Markdown, given its author's role. That is so for the help desk's
-    /// own replies and notes, and never for a customer's words, an incoming email or a transcript.
+    /// The event's message if it is Markdown, given its author's role. The help desk's own replies
+    /// and notes are. A customer's words, an incoming email and a transcript never are.
     package func markdown(by role: Role) -> String? {
         if let interaction, interaction.channel != .api, interaction.sentTo.isEmpty { return nil }
         switch self {

@@ -312,7 +312,7 @@ private struct Reading {
         return (value, start + size)
     }
 
-    /// Decodes the character reference of HTML, or the escape of JSON or Markdown, at the start of `range`.
+    /// Decodes a character reference, or an escape of JSON or Markdown, at the start of `range`.
     private func escape(in range: Range<Int>) -> (value: UInt32, end: Int)? {
         let start = range.lowerBound
         if decodesPercent, let decoded = percentEscape(in: range) { return decoded }

@@ -14,7 +14,7 @@ struct NoteMentions {
         return entry.interaction.filter { $0.name == key }.map(\.value)
     }
 
-    /// The note's text, or its HTML if it has any, with its mentions highlighted. Nil if it has none.
+    /// The note's text or HTML with its mentions highlighted. Nil if it has none.
     var text: HTML? {
         let mentioned = people(Interaction.mentioned)
         guard !mentioned.isEmpty else { return nil }

@@ -31,8 +31,8 @@ package struct EmailLayout: Sendable {
 
     /// One paragraph or more. Blocks without content are left out.
     package enum Block: Sendable {
-        /// A text by staff, in Markdown. `images` has a name for each of the email's first files, and
-        /// an empty one for each that this text may not show.
+        /// A text by staff, in Markdown. `images` has a name for each of the email's first files,
+        /// and an empty one for each that this text may not show.
         case text(String, images: [String] = [])
         /// An article of the knowledge base. The link is the title in the HTML, and the line below
         /// it in the text. `text` is Markdown, and may be empty.

@@ -129,7 +129,10 @@ struct EmailNames {
             queue: queue.isEmpty ? signer : queue
         )
         func isCompanys(_ line: String) -> Bool { names.filling(line).contains(signer) }
-        var lines = template.split(omittingEmptySubsequences: false) { $0.isNewline }
+        // Markup around the agent's name goes with it, and markup before the next name stays.
+        func isMark(_ character: Character) -> Bool { "*_~[".contains(character) }
+        let bare = template.replacing(/([*_~]{1,3})\{agent\}\1/, with: "{agent}")
+        var lines = bare.split(omittingEmptySubsequences: false) { $0.isNewline }
             .map { String($0) }
         // The company's own line moves up to where a reader expects the name.
         if let own = lines.firstIndex(of: "{agent}"),
@@ -144,12 +147,14 @@ struct EmailNames {
             // The words between the two only join them, as in "{agent} at {company}".
             let rest = names.filling(after)
             if let next = rest.firstRange(of: signer) {
-                return before + String(rest[next.lowerBound...])
+                let marks = rest[..<next.lowerBound].reversed().prefix(while: isMark).reversed()
+                return before + String(marks) + String(rest[next.lowerBound...])
             }
             // "Your contact: {agent}" needs a name. "Regards, {agent}" and "{agent}, {queue}" don't.
             let endsInComma = before.last(where: { !$0.isWhitespace }) == ","
             if !endsInComma, before.contains(where: { $0.isLetter }) { return line }
-            let left = before + String(after.drop { !$0.isLetter && !$0.isNumber && $0 != "{" })
+            let next = after.drop { !$0.isLetter && !$0.isNumber && $0 != "{" && !isMark($0) }
+            let left = before + String(next)
             return left.contains { $0.isLetter } ? left : nil
         }
         return names.filling(kept.joined(separator: "\n"))
