@@ -9,10 +9,12 @@ extension Area {
 }
 
 extension DeskRoutes {
-    /// A forwarded email holds a stranger's markup, so a preview may load and run nothing.
+    /// A forwarded email holds a stranger's markup, so a preview runs nothing. It loads only the logo.
     private static let emailPolicy =
-        "default-src 'none'; img-src data:; style-src 'unsafe-inline'; frame-ancestors 'self'; sandbox"
-    private static let previewedSettings = ["centre-name", "sender-name", "signature", "language"]
+        "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'self'; sandbox"
+    private static let previewedSettings = [
+        "centre-name", "brand-color", "sender-name", "signature", "language",
+    ]
 
     fileprivate func addEmailPreview(to router: DeskRouter) {
         page(router, "email/preview") { session, request, _ in
@@ -27,13 +29,13 @@ extension DeskRoutes {
             return html(page.html)
         }
         page(router, "email/frame") { session, request, _ in
-            try await emailFrame(session, Self.previewQuery(request))
+            try await emailFrame(session, Self.previewQuery(request), origin(of: request))
         }
         form(router, "email/frame") { session, request, _, values in
             var values = values
             let query = try Self.previewQuery(request)
             for name in ["queue", "kind"] { values[name] = query[name] }
-            return try await emailFrame(session, values)
+            return try await emailFrame(session, values, origin(of: request))
         }
     }
 
@@ -50,13 +52,25 @@ extension DeskRoutes {
         request.settings = Self.previewedSettings.compactMap { name in
             values.given(name).map { NamedValue(name, $0) }
         }
+        // A color that is half typed leaves the preview as it is saved.
+        request.settings.removeAll {
+            $0.name == "brand-color" && Brand.canonicalColor($0.value) == nil
+        }
         return try await client.cases.previewEmail(request, options: .init(token: session.token))
     }
 
-    private func emailFrame(_ session: Session, _ values: FormValues) async throws -> Response {
+    private func emailFrame(
+        _ session: Session,
+        _ values: FormValues,
+        _ origin: String
+    ) async throws -> Response {
         var response: Response
         do {
-            response = html(try await preview(session, values).document(session.t))
+            var email = try await preview(session, values)
+            // The public address may be unset, or out of this browser's reach.
+            let logo = #/<img src="https?:\/\/[^"\/]+\/brand\/logo\//#
+            email.html = email.html.replacing(logo, with: "<img src=\"" + Brand.logoFolder)
+            response = html(email.document(session.t))
         } catch let error as CaseClientError {
             // The usual error page refuses to stand in a frame.
             response = html(
@@ -67,7 +81,8 @@ extension DeskRoutes {
                 status: Self.status(of: error)
             )
         }
-        response.headers[.contentSecurityPolicy] = Self.emailPolicy
+        response.headers[.contentSecurityPolicy] =
+            "img-src data: \(origin)\(Brand.logoFolder); " + Self.emailPolicy
         return response
     }
 }

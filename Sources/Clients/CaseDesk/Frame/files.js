@@ -51,7 +51,7 @@ function add(event, added = []) {
 }
 
 addEventListener("change", event => {
-  if (!event.target.files) return showFiles();
+  if (!event.target.files || !event.target.form?.querySelector(".attach")) return showFiles();
   add(event, event.target.files);
   event.target.value = "";
 });

@@ -7,6 +7,7 @@ struct SettingsSection: Equatable, Sendable {
     /// A new section is a folder and a line here. Each group lists its sections in this order.
     static let all: [SettingsSection] = [
         .general,
+        .brand,
         .hours,
         .people,
         .teams,

@@ -198,23 +198,3 @@ struct LineList: Control {
         String(items: stored.split(separator: separator).map { shown("\($0)") })
     }
 }
-
-/// A colour as `#rrggbb`, typed or picked. People copy it from a style guide, with or without `#`.
-struct ColourControl: Control {
-    func stored(from form: inout Form, named name: String) -> String {
-        let digits = form.required(name).lowercased().utf8.drop { $0 == UInt8(ascii: "#") }
-        let full = digits.count == 3 ? digits.flatMap { [$0, $0] } : Array(digits)
-        if full.count != 6 || !full.allSatisfy("0123456789abcdef".utf8.contains) {
-            form.reject(name, form.t("Enter a color such as \("#2257c4")."))
-        }
-        return "#" + String(decoding: full, as: UTF8.self)
-    }
-
-    func html(_ field: Field) -> HTML {
-        var field = field
-        field.attributes = #"autocomplete="off" spellcheck="false""#
-        field.suffix =
-            #"<input type="color" data-picks="\#(field.name)" aria-label="\#(field.form.t("Pick a color"))">"#
-        return field.html
-    }
-}

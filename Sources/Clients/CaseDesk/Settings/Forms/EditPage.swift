@@ -18,6 +18,8 @@ struct EditPage<Subject: Sendable>: SettingsContent {
     var actions: HTML = .nothing
     /// Stands beside all the rest if the window is wide, as a preview does.
     var aside: HTML?
+    /// True if the form has a file input.
+    var isMultipart = false
 
     /// The response to a form that was saved.
     var done: Response { .redirect(to: request.back ?? saved) }
@@ -28,7 +30,7 @@ struct EditPage<Subject: Sendable>: SettingsContent {
             action: address,
             key: key,
             submit: submit ?? t("Save"),
-            attributes: "data-plain",
+            attributes: isMultipart ? #"data-plain enctype="multipart/form-data""# : "data-plain",
             editor.fields(form)
         )
         let content: HTML = "\(before)\(markup)\(after)"

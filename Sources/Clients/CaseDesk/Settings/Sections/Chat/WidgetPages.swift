@@ -156,8 +156,12 @@ extension WidgetPages {
             \.name,
             hint: t("It becomes part of the links, and can't be changed later.")
         )
-        let shared: HTML =
-            #"<p class="soft">\#(t("The chat and the web form share these settings."))</p>"#
+        let brand: HTML =
+            #"<a class="link" href="\#(SettingsSection.brand.path)">\#(SettingsSection.brand.title(t))</a>"#
+        let shared: HTML = """
+            <p class="soft">\(t("The chat and the web form share these settings.")) \
+            \(t.markup("Their color and logo are set under \(brand)."))</p>
+            """
         return Editor(
             subject: widget ?? new,
             isNew: widget == nil,
@@ -199,7 +203,6 @@ extension WidgetPages {
     private var appearance: [Property<Widget>] {
         let bytesMax = RequestLimits.lineBytesMax
         return [
-            Property("colour", t("Brand color"), ColourControl(), \.colour),
             Property(
                 "greeting",
                 t("Greeting"),

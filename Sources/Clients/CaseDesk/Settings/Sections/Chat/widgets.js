@@ -1,23 +1,16 @@
-// The preview of a chat or web form follows the fields while they are typed.
-const preview = document.querySelector("[data-preview]");
-const picker = document.querySelector("[data-picks]");
+// The preview of a chat or web form follows the greeting while it is typed.
+const preview = document.querySelector("[data-preview]"), field = document.querySelector("[name=greeting]");
 
 function showPreview() {
-  const { colour: typed, greeting } = picker.form.elements;
-  const digits = typed.value.trim().replace("#", "").replace(/^(.)(.)(.)$/, "$1$1$2$2$3$3");
-  if (/^[0-9a-f]{6}$/i.test(digits)) picker.value = `#${digits}`;
-  const look = { colour: picker.value, greeting: greeting.value.trim() };
-  if (preview.dataset.preview === "chat") return preview.contentWindow.postMessage(look, location.origin);
+  const greeting = field.value.trim();
+  if (preview.dataset.preview === "chat") return preview.contentWindow.postMessage({ greeting }, location.origin);
   // The web form has no script that could listen.
   const line = preview.contentDocument?.getElementById("greeting");
-  if (!line) return;
-  line.textContent = look.greeting || line.dataset.usual;
-  preview.contentDocument.documentElement.style.setProperty("--brand", look.colour);
+  if (line) line.textContent = greeting || line.dataset.usual;
 }
 
-if (preview) {
-  picker.addEventListener("input", () => { picker.form.elements.colour.value = picker.value; });
-  picker.form.addEventListener("input", showPreview);
+if (preview && field) {
+  field.addEventListener("input", showPreview);
   preview.addEventListener("load", showPreview);
   showPreview();
 }

@@ -85,7 +85,7 @@ struct EmailPages: SettingsFormPages {
             t("Ask customers whether they are satisfied"),
             Toggle(on: "on", off: "off"),
             hint: t(
-                "The email that resolves a case asks if it helped, and the customer can rate it."
+                "The email that resolves a case asks if it helped, and for a rating. So do the chat and the customer's page."
             )
         )
     }
