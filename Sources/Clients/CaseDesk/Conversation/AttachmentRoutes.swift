@@ -4,8 +4,10 @@ import HTTP1Transport
 import Hummingbird
 
 extension DeskRoutes {
-    func addFiles(to router: DeskRouter) {
-        router.post("files") { request, _ in
+    /// The paths of messages' files begin with `root`.
+    func addFiles(to router: DeskRouter, uploads: RouterPath = "files", root: String = "cases") {
+        let entry = "\(root)/:case/entries/:entry"
+        router.post(uploads) { request, _ in
             try await signedIn(request) { session in
                 let query = request.uri.queryParameters
                 let options = CaseCallOptions(
@@ -28,14 +30,16 @@ extension DeskRoutes {
                 return Self.plain(token)
             }
         }
-        page(router, "cases/:case/entries/:entry/files/:index") { session, request, context in
+        page(router, RouterPath("\(entry)/files/:index")) { session, request, context in
             try await download(session, context.parameters, range: request.headers[.range])
         }
-        page(router, "cases/:case/entries/:entry/text") { session, _, context in
+        page(router, RouterPath("\(entry)/text")) { session, _, context in
             Self.plain(try await message(session, context.parameters).entry.text)
         }
-        page(router, "cases/:case/entries/:entry/pictures") { session, _, context in
-            let body = try await message(session, context.parameters).formatted(loadsPictures: true)
+        page(router, RouterPath("\(entry)/pictures")) { session, _, context in
+            var shown = try await message(session, context.parameters)
+            shown.root = root
+            let body = shown.formatted(loadsPictures: true)
             var response = html(
                 #"<!doctype html><meta charset="utf-8">\#(Area.conversation.assets.styleLink)<main class="page"><section class="rich">\#(body)</section></main>"#
             )

@@ -17,8 +17,10 @@ struct MessageBody {
     let entry: CaseEntry
     /// The text or its HTML with its @mentions highlighted, if it has any.
     var highlighted: HTML?
+    /// The first part of its files' paths: `my` on a customer's page.
+    var root = "cases"
 
-    private var path: String { "/cases/\(caseID)/entries/\(entry.number)" }
+    private var path: String { "/\(root)/\(caseID)/entries/\(entry.number)" }
 
     var html: HTML {
         guard !entry.isRedacted else {

@@ -3,128 +3,88 @@ import Foundation
 import Hummingbird
 import Translations
 
-// The links in an email about a case.
+// The links in an email about a case. Opening one writes nothing in the cluster: its session is
+// sealed into a cookie.
 extension DeskRoutes {
-    /// The maximum size of the request for a subject. It fits the longest token.
-    private static let subjectRequestBytesMax = 2 << 10
-
     func addCaseLinks(to router: DeskRouter) {
-        for answer in [nil] + SolutionAnswer.allCases {
-            let path = answer.map { "case/\($0.rawValue)" } ?? "case"
+        let choices: [EmailChoice?] = [nil] + EmailChoice.all.map { Optional($0) }
+        for choice in choices {
+            let path = choice?.path ?? "/case"
             router.get(RouterPath(path)) { request, _ in
-                try await anonymous(request) { try await caseLinkPage(answer, Form($0)) }
+                let t = language(of: request)
+                return html(
+                    CaseLinkPage(frame: await publicFrame(t), path: path, form: Form(t)).html
+                )
+            }
+            // A mail scanner would report the link as broken.
+            router.head(RouterPath(path)) { _, _ in Response(status: .ok) }
+            publicForm(router, path) { try await openCaseLink($0, at: path, choice) }
+        }
+        router.post("my/:case/signout") { request, context in
+            try await anonymous(request) { _ in
+                let caseID = try CaseID(checking: context.parameters.require("case"))
+                let link = request.cookies[Session.linkCookieName(isSecure: isSecure)]?.value
+                guard let link else { return try await signOut(sessionToken(of: request)) }
+                return try await signOut(link, onlyCase: caseID)
             }
         }
-        router.post("case/subject") { request, _ in try await subject(request) }
     }
 
-    private func caseLinkPage(
-        _ answer: SolutionAnswer?,
-        _ form: Form,
-        status: HTTPResponse.Status = .ok
-    ) async throws -> Response {
-        let frame = CustomerFrame(t: form.t, company: try await client.access.welcome().company)
-        let page = CaseLinkPage(frame: frame, answer: answer, form: form, key: client.makeKey())
-        return html(page.html, status: status)
+    /// Returns the token of the link that opened the request's case. Nil if there is none, or if the
+    /// customer has signed in and needs none.
+    func linkToken(of request: Request) async -> String? {
+        guard let link = request.cookies[Session.linkCookieName(isSecure: isSecure)]?.value else {
+            return nil
+        }
+        let parts = request.uri.path.split(separator: "/")
+        guard parts.count > 1, parts[0] == "my", let caseID = CaseID(String(parts[1])) else {
+            return nil
+        }
+        return await isCustomer(sessionToken(of: request), of: caseID) ? nil : link
     }
 
-    /// Returns the subject of a link's case as plain text. It starts no session.
-    private func subject(_ request: Request) async throws -> Response {
-        let token = try await values(request, upTo: Self.subjectRequestBytesMax)["token"]
+    private func isCustomer(_ token: String, of caseID: CaseID) async -> Bool {
+        guard !token.isEmpty else { return false }
         do {
-            let caseID = try CaseID(checking: try await identify(token).onlyCase)
-            let record = try await client.cases.get(caseID, options: .init(token: token))
-            let subject = record.customerSubject(language(of: request))
-            return Response(
-                status: .ok,
-                headers: [.contentType: "text/plain; charset=utf-8"],
-                body: ResponseBody(byteBuffer: ByteBuffer(string: subject))
-            )
-        } catch let error as CaseClientError {
-            return Response(status: error.isWrongToken ? .unauthorized : Self.status(of: error))
+            // Only the copy for staff has a stage.
+            return try await client.cases.get(caseID, options: .init(token: token)).stage == nil
+        } catch {
+            return false  // The link's own call reports a fault of the cluster.
         }
     }
 
-    /// Starts a session for a link's case, after the customer's response to a solution if any.
-    func openCaseLink(_ submitted: Form) async throws -> Response {
+    private func openCaseLink(
+        _ submitted: Form,
+        at path: String,
+        _ choice: EmailChoice?
+    ) async throws -> Response {
         var form = submitted
         let t = form.t
-        if let pasted = form["link"].split(separator: "#").last {
-            form.values["token"] = String(pasted)
+        let token = String(form.required("token").split(separator: "#").last ?? "")
+        guard form.isValid else {
+            let page = CaseLinkPage(frame: await publicFrame(t), path: path, form: form)
+            return html(page.html, status: .badRequest)
         }
-        let answer = SolutionAnswer(rawValue: form["answer"])
         do {
-            let session = try await client.directory.signIn(
-                options: CaseCallOptions(idempotencyKey: form["key"], token: form["token"])
-            )
-            let me = try await identify(session.secret)
-            var path = Self.home(of: me)
-            if let answer, !me.onlyCase.isEmpty {
-                let caseID = try CaseID(checking: me.onlyCase)
-                if try await respond(answer, form, on: caseID, session.secret) {
-                    path = "/my/\(caseID)?sent"
-                }
+            // Any other token would sign somebody in, or be used up, without a button.
+            if Self.isCustomers(token), let caseID = CaseID(try await identify(token).onlyCase) {
+                let session = try await client.directory.signIn(options: .init(token: token))
+                let query = choice.map { "?\($0.query)" } ?? ""
+                var response = Response.redirect(to: "/my/\(caseID)\(query)")
+                try keep(
+                    session.secret,
+                    onlyCase: caseID,
+                    until: session.expiresAtMs,
+                    in: &response
+                )
+                return response
             }
-            var response = Response.redirect(to: path)
-            try keep(session.secret, until: session.expiresAtMs, in: &response)
-            return response
         } catch let error as CaseClientError {
-            var status = Self.status(of: error)
-            if error.kind == .wrongStatus {
-                let next = t(
-                    "This case is closed. If you need more help, reply to one of our emails."
-                )
-                form.reject("", "\(t("Your text was not sent.")) \(next)")
-            } else if error.code == .notFound {
-                form.reject("", t("The case now belongs to another customer, or was removed."))
-            } else if error.isWrongToken, error.kind != .tooLong {
-                let words = t(
-                    "This link does not work any more. Ask for a new link to your cases, or reply to our email."
-                )
-                // The page with a response to a solution stays, so that the customer's words do.
-                if answer == nil { return try await refuse(.customer, t, words) }
-                form.reject("", words)
-                (form.values["token"], status) = ("", .unauthorized)
-            } else {
-                form.reject(error, fields: ["reason": "text"])
-            }
-            return try await caseLinkPage(answer, form, status: status)
+            guard error.isWrongToken else { throw error }
         }
-    }
-
-    /// Accepts or rejects a solution. If the case no longer allows this, the customer's words
-    /// become a comment. Throws if the case has ended, so that the page keeps the words.
-    /// - Returns: true if the case is merged, and the answer has gone to the one that goes on.
-    private func respond(
-        _ answer: SolutionAnswer,
-        _ form: Form,
-        on caseID: CaseID,
-        _ token: String
-    ) async throws -> Bool {
-        let words = form["text"]
-        do throws(CaseClientError) {
-            try await client.cases.execute(
-                answer == .works ? .acceptSolution(saying: words) : .rejectSolution(reason: words),
-                on: caseID,
-                options: CaseCallOptions(idempotencyKey: form["key"], token: token)
-            )
-            return false
-        } catch {
-            guard error.refused else { throw error }
-        }
-        // The case that goes on may be about more, so its agent reads the answer and decides.
-        let isMerged = try await client.cases.get(caseID, options: .init(token: token)).isMerged
-        let parts = [isMerged ? answer.label(form.t) : "", words].filter { !$0.isEmpty }
-        guard !parts.isEmpty else { return false }
-        let options = CaseCallOptions(idempotencyKey: "\(form["key"]) comment", token: token)
-        let text = parts.joined(separator: "\n\n")
-        do throws(CaseClientError) {
-            try await client.cases.execute(.comment(text), on: caseID, options: options)
-        } catch {
-            // The case that went on has ended too, and the customer has typed nothing to keep.
-            guard error.kind == .wrongStatus, words.isEmpty else { throw error }
-            return false
-        }
-        return isMerged
+        let words = t(
+            "This link does not work any more. Ask for a new link to your cases, or reply to our email."
+        )
+        return try await refuse(.customer, t, words)
     }
 }

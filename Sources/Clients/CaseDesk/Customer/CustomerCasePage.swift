@@ -1,4 +1,6 @@
+import CaseChannels
 import CaseClient
+import CaseLabels
 import Translations
 import WebPages
 
@@ -15,26 +17,41 @@ struct CustomerCasePage: Component {
     var hasPassedOn = false
     /// True if the case that this one is merged into has refused a message because it has ended.
     var hasTargetEnded = false
+    /// The choice that the customer has made in an email.
+    var choice: EmailChoice?
 
     private var t: Language { session.t }
+    private var path: String { "/my/\(record.id)" }
 
     var html: HTML {
         let subject = record.customerSubject(t)
         let messages = entries.filter {
             [.created, .comment].contains($0.kind) && !$0.text.isEmpty
         }
+        let confirmation = choice.flatMap { self.confirmation(of: $0) }
         // A merged case has no updates to follow, and one would remove the notice of `hasPassedOn`.
-        let follows: HTML? = record.isMerged ? nil : #" data-case="\#(record.id)""#
+        // A confirmation leads on to the whole page.
+        let isLive = !record.isMerged && confirmation == nil
+        let follows: HTML? = isLive ? #" data-case="\#(record.id)""# : nil
+        let answer: HTML = confirmation ?? "\(rating)\(nextStep)"
         return CustomerFrame(session).page(
             title: subject,
             """
             <header><h1 id="title" translate="no">\(subject)</h1><p class="row soft" id="moves"\(follows)>\
             <span class="tag\(record.awaitsCustomer ? " on" : "")">\(record.customerStatus(t))</span>\(owner)</p></header>\
-            <p id="notice" class="late" role="alert" hidden></p><div id="answer">\(rating)\(nextStep)</div>\
+            <p id="notice" class="late" role="alert" hidden></p><div id="answer">\(answer)</div>\
             <ol id="log" class="said">\(messages.reversed().map(message))</ol>\
-            <footer class="row"><small>\(t("Case \(record.number)"))</small><div class="push" id="ending">\(ending)</div></footer>
+            <footer class="row"><small>\(t("Case \(record.number)"))\(linkNote)</small>\
+            <div class="push" id="ending">\(confirmation == nil ? ending : nil)</div></footer>
             """
         )
+    }
+
+    /// Names the link's address, because a link opens at once and may be somebody else's.
+    private var linkNote: HTML? {
+        guard !session.me.onlyCase.isEmpty, session.me.name.hasPrefix("mailto:") else { return nil }
+        let address = String(session.me.name.dropFirst("mailto:".count))
+        return " · \(t("Via the link sent to \(address)"))"
     }
 
     /// Names the owner once they have written to the customer.
@@ -70,7 +87,7 @@ struct CustomerCasePage: Component {
             let name = entry.from.isEmpty ? session.me.centre : entry.from
             author = #"<span translate="no">\#(name)</span>"#
         }
-        let body = MessageBody(t: t, caseID: record.id, entry: entry).html
+        let body = MessageBody(t: t, caseID: record.id, entry: entry, root: "my").html
         return item(by: author, isMine, entry.role, at: entry.atMs, body)
     }
 
@@ -108,16 +125,20 @@ struct CustomerCasePage: Component {
 
     private func form(_ action: String, _ attributes: HTML, _ content: HTML) -> HTML {
         """
-        <form method="post" action="/cases/\(record.id)/\(action)" novalidate \(attributes)>\
+        <form method="post" action="\(path)/\(action)" novalidate \(attributes)>\
         \(Frame.hidden("key", makeKey()))\(content)</form>
         """
     }
 
     /// The reply form, with the question above it if there is a solution; or why there is none.
     private var nextStep: HTML {
-        let typed = values(of: "comment", "accept-solution", "reject-solution")
+        var typed = values(of: "comment", "accept-solution", "reject-solution")
         guard record.actions.contains("comment") || record.isMerged && !hasTargetEnded else {
             return closed(unsent: typed["text"])
+        }
+        // The case that goes on may be about more, so its agent reads the answer and decides.
+        if record.isMerged, choice == .works || choice == .fails {
+            typed.values["text"] = label(isSolved: choice == .works)
         }
         var field = typed.field(
             "text",
@@ -159,7 +180,43 @@ struct CustomerCasePage: Component {
             hasPassedOn
             ? t("We have received your message. It is not shown on this page.")
             : t("We handle this together with another case. You can still write to us here.")
-        return #"<p class="ask-you" role="status">\#(words)</p>"#
+        return #"<div class="ask-you" role="status"><p>\#(words)</p>\#(onwardLink)</div>"#
+    }
+
+    /// Leads from a merged case to the one that goes on, if that is this customer's too.
+    private var onwardLink: HTML? {
+        guard let link = record.links.first(where: { $0.kind == .mergedInto }) else { return nil }
+        return
+            #"<p><a class="link" href="/my/\#(link.caseID)">\#(t("Go to case \(link.number)"))</a></p>"#
+    }
+
+    private func label(isSolved: Bool) -> String {
+        isSolved ? t("Yes, this solved it") : t("No, I still need help")
+    }
+
+    /// The only form of the page that an email's choice opens. Nil if the case no longer allows it.
+    private func confirmation(of choice: EmailChoice) -> HTML? {
+        if case .rating(let number) = choice {
+            let values = FormValues(["rating": "\(number)", "text": record.survey?.text ?? ""])
+            return mayRate ? ratingForm(Form(t, values)) : nil
+        }
+        let isSolved = choice == .works
+        let action = isSolved ? "accept-solution" : "reject-solution"
+        guard record.actions.contains(action) else { return nil }
+        let heading =
+            isSolved
+            ? t("Good to hear! Confirm below, and we close the case.")
+            : t("Sorry about that. Confirm below, and we continue.")
+        let prompt =
+            isSolved ? t("Anything to add? (optional)") : t("What is still wrong? (optional)")
+        return form(
+            action,
+            #"class="composer ask-you" data-live data-case="\#(record.id)""#,
+            """
+            <h2>\(heading)</h2>\(Form(t).field("text", prompt, .paragraphs))\
+            <footer><button class="primary">\(label(isSolved: isSolved))</button></footer>
+            """
+        )
     }
 
     private var question: HTML? {
@@ -168,14 +225,14 @@ struct CustomerCasePage: Component {
         guard record.actions.contains("accept-solution"), mayReject || record.firstResponseAtMs == 0
         else { return nil }
         let reject: HTML =
-            #"<button formaction="/cases/\#(record.id)/reject-solution">\#(t("No, I still need help"))</button>"#
+            #"<button formaction="\#(path)/reject-solution">\#(t("No, I still need help"))</button>"#
         let closes: HTML? =
             record.status == .resolved && record.dueAtMs > 0
             ? "<small>\(t.markup("If we do not hear from you, the case closes by itself: \(Frame.time(record.dueAtMs))"))</small>"
             : nil
         return """
             <section class="ask-you"><h2>\(t("Did this solve your problem?"))</h2><div class="pairs">\
-            <button formaction="/cases/\(record.id)/accept-solution">\(Icon.check.html())\(t("Yes, this solved it"))</button>\
+            <button formaction="\(path)/accept-solution">\(Icon.check.html())\(t("Yes, this solved it"))</button>\
             \(mayReject ? reject : nil)</div>\(closes)</section>
             """
     }
@@ -191,35 +248,54 @@ struct CustomerCasePage: Component {
             <label id="kept">\(t("Your unsent text"))<textarea readonly>\(unsent)</textarea></label>
             """
         return """
-            <p>\(t("This case is closed. If you need more help, reply to one of our emails.")) \(link)</p>\(kept)
+            <p>\(t("This case is closed. If you need more help, reply to one of our emails.")) \(link)</p>\(onwardLink)\(kept)
             """
     }
 
+    private var mayRate: Bool { record.actions.contains("submit-survey") }
+
+    /// The question for a rating, the thanks for one, or the reason why none can be given.
     private var rating: HTML? {
-        guard record.actions.contains("submit-survey") else {
-            return record.survey.map { _ in
-                #"<p class="ask-you" role="status">\#(t("Thank you for your rating."))</p>"#
-            }
-        }
         let typed = values(of: "submit-survey")
+        if mayRate, record.survey == nil || !typed.isValid { return ratingForm(typed) }
+        let problem = Frame.alert(typed.errors[""] ?? "")
+        if let survey = record.survey {
+            let query = EmailChoice.rating(Int(survey.rating)).query
+            let change: HTML =
+                #" <a class="link" href="\#(path)?\#(query)">\#(t("Change your rating"))</a>"#
+            let thanks: HTML =
+                "\(t("Thank you for your rating."))\(mayRate ? change : HTML.nothing)"
+            return #"\#(problem)<p class="ask-you" role="status"><span>\#(thanks)</span></p>"#
+        }
+        var isWanted = !typed.isValid
+        if case .rating = choice { isWanted = true }
+        guard isWanted, !record.hasEnded, record.status != .resolved else { return problem }
+        let words = t("We are working on your case again. You can rate it once it is resolved.")
+        return #"<p class="ask-you" role="alert">\#(words)</p>"#
+    }
+
+    private func ratingForm(_ typed: Form) -> HTML {
         let error = typed.errors["rating"]
         let invalid: HTML? =
             error == nil ? nil : #" aria-invalid="true" aria-describedby="rating-error""#
-        let choices = (1...5).map { number -> HTML in
-            let isChosen = typed["rating"] == "\(number)"
-            return
-                #"<label><input type="radio" name="rating" value="\#(number)"\#(isChosen ? " checked" : "")\#(invalid)>\#(number)</label>"#
+        let choices = zip(1..., t.ratingWords).map { (number: Int, word: String) -> HTML in
+            let checked: HTML? = typed["rating"] == "\(number)" ? " checked" : nil
+            return """
+                <label><input type="radio" name="rating" value="\(number)"\(checked)\(invalid)>\
+                \(RatingFace(number))\(word)</label>
+                """
         }
         let problem = error.map { text -> HTML in
             #"<p class="late" id="rating-error" role="alert">\#(text)</p>"#
         }
+        var comment = typed.field("text", t("Anything to add? (optional)"), .paragraphs)
+        comment.id = "rating-comment"
         return form(
             "submit-survey",
-            #"class="composer ask-you" data-live data-case="\#(record.id)""#,
+            #"class="composer ask-you" id="rating" data-live data-case="\#(record.id)""#,
             """
             \(Frame.alert(typed.errors[""] ?? ""))<fieldset class="field rate">\
-            <legend>\(t("How did we do?"))</legend>\(choices)<small>\(t("1 is bad"))</small><small>\(t("5 is good"))</small>\
-            \(problem)</fieldset>\(typed.field("text", t("Anything to add? (optional)"), .paragraphs))\
+            <legend>\(t("How did we do?"))</legend>\(choices)\(problem)</fieldset>\(comment)\
             <footer><button class="primary">\(t("Send rating"))</button></footer>
             """
         )

@@ -1,12 +1,14 @@
+import CaseChannels
 import CaseClient
 import Translations
 import WebPages
 
-/// The frame of every page for customers. It names the company, and never this product.
+/// The frame of every page for customers. It has the company's brand, and never names this product.
 struct CustomerFrame {
     let t: Language
     /// May be empty.
-    let company: String
+    var company = ""
+    var brand = Brand()
     /// The signed-in customer.
     var reader: Principal?
 
@@ -17,8 +19,9 @@ struct CustomerFrame {
             title: title,
             site: name,
             reader: reader,
+            head: brand.styleLink,
             body: """
-                <body class="mine"><header class="top"><b class="cut" translate="no">\(name)</b><span class="push"></span>\
+                <body class="mine branded"><header class="top">\(brand.mark(of: name))<span class="push"></span>\
                 \(linksToList ? listLink : nil)\(signOut)</header><main>\(content)</main></body>
                 """
         )
@@ -34,17 +37,24 @@ struct CustomerFrame {
     }
 
     private var signOut: HTML? {
-        guard reader != nil else { return nil }
+        guard let reader else { return nil }
+        let path = reader.onlyCase.isEmpty ? "/signout" : "/my/\(reader.onlyCase)/signout"
         return """
-            <form method="post" action="/signout"><button class="icon bare" aria-label="\(t("Sign out"))" \
+            <form method="post" action="\(path)"><button class="icon bare" aria-label="\(t("Sign out"))" \
             title="\(t("Sign out"))">\(Icon.out.html())</button></form>
             """
     }
 }
 
 extension CustomerFrame {
-    init(_ session: Session) {
-        self.init(t: session.t, company: session.me.centre, reader: session.me)
+    init(_ session: Session) { self.init(session.t, reader: session.me) }
+
+    init(_ t: Language, reader: Principal) {
+        self.init(t: t, company: reader.centre, brand: reader.brand ?? Brand(), reader: reader)
+    }
+
+    init(_ t: Language, _ welcome: WelcomeResponse) {
+        self.init(t: t, company: welcome.company, brand: welcome.brand)
     }
 }
 

@@ -30,9 +30,19 @@ extension DeskRoutes {
             let caseID = try CaseID(checking: context.parameters.require("case"))
             var page = try await casePage(session, caseID)
             page.hasPassedOn = request.uri.queryParameters["sent"] != nil
+            page.choice = EmailChoice(try FormValues(query: request))
             return html(page.html)
         }
         form(router, "my") { session, _, _, values in try await create(session, values) }
+        // All that a case's page asks for lies below its path, where a link's cookie is valid.
+        form(router, "my/:case/:action") { session, _, context, values in
+            guard session.me.role == .requester else { return Response(status: .forbidden) }
+            let path = context.parameters
+            let (caseText, name) = try (path.require("case"), path.require("action"))
+            return try await actAsCustomer(session, caseText, name, values)
+        }
+        addFiles(to: router, uploads: "my/:case/files", root: "my")
+        addEvents(to: router, at: "my/:case/events")
         addCaseLinks(to: router)
     }
 
@@ -157,7 +167,7 @@ extension DeskRoutes {
         case "submit-survey":
             let rating = UInt8(form["rating"]) ?? 0
             if !(1...5).contains(rating) {
-                form.reject("rating", t("Choose a rating from 1 to 5."))
+                form.reject("rating", t("Choose a rating."))
             }
             return .submitSurvey(rating: rating, text: text)
         case "close": return .close()

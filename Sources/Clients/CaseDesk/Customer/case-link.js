@@ -1,18 +1,14 @@
-// The link in an email carries its token in the URL fragment, which browsers never send. This script copies the token
-// into the form, removes it from the history, and shows the case's subject.
-import { fetchWhole } from "../Frame/pending.js";
-
-async function takeCaseLink() {
+// The link in an email carries its token in the URL fragment, which browsers never send. This script removes it from the
+// history, and posts it. The response leads to the case.
+function openCaseLink() {
   const form = document.querySelector("#case-link"), token = location.hash.slice(1);
+  form?.classList.toggle("asks", !token);
   if (!form || !token) return;
   form.elements.token.value = token;
   history.replaceState(null, "", location.pathname);
-  // Without a response the page keeps its general heading, and the form reports the reason.
-  const answer = await fetchWhole("/case/subject", { method: "POST", body: new URLSearchParams({ token }) }).catch(() => null);
-  if (!answer?.ok) return;
-  const heading = document.querySelector("#subject"), subject = answer.text;
-  document.title = document.title.replace(heading.textContent, () => subject);
-  Object.assign(heading, { textContent: subject, translate: false });
+  form.submit();
 }
-addEventListener("hashchange", takeCaseLink);
-takeCaseLink();
+addEventListener("hashchange", openCaseLink);
+// "Back" may bring the page out of the browser's cache.
+addEventListener("pageshow", ({ persisted }) => persisted && openCaseLink());
+openCaseLink();

@@ -50,7 +50,8 @@ struct DeskRoutes: Sendable {
         }
         for area in Area.all { area.routes(self)(router) }
         router.get("**") { request, _ in
-            html(ErrorPage.noSuchPage(language(of: request)), status: .notFound)
+            let frame = await publicFrame(language(of: request))
+            return html(ErrorPage.noSuchPage(in: frame), status: .notFound)
         }
         return router
     }
@@ -106,12 +107,17 @@ struct DeskRoutes: Sendable {
         return try FormValues(decoding: Array(body.readableBytesView))
     }
 
+    /// Empty if the request has no session cookie.
+    func sessionToken(of request: Request) -> String {
+        request.cookies[Session.cookieName(isSecure: isSecure)]?.value ?? ""
+    }
+
     func signedIn(
         _ request: Request,
         _ body: (Session) async throws -> Response
     ) async throws -> Response {
         var t = language(of: request)
-        let token = request.cookies[Session.cookieName(isSecure: isSecure)]?.value ?? ""
+        let token = await linkToken(of: request) ?? sessionToken(of: request)
         let isCustomers = request.uri.path == "/my" || request.uri.path.hasPrefix("/my/")
         let signIn = (isCustomers ? SignInPage.Audience.customer : .staff).path
         guard !token.isEmpty else { return .redirect(to: signIn) }
@@ -126,7 +132,7 @@ struct DeskRoutes: Sendable {
             return response
         } catch let error as CaseClientError {
             if error.code == .unauthenticated { return .redirect(to: signIn) }
-            let page = ErrorPage.html(t, error, reader: reader)
+            let page = await errorPage(t, error, reader: reader)
             return html(page, status: Self.status(of: error))
         }
     }

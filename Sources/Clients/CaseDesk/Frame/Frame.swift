@@ -14,6 +14,7 @@ enum Frame {
         title: String,
         site: String = "CaseCluster",
         reader: Principal? = nil,
+        head: HTML = .nothing,
         body: HTML
     ) -> HTML {
         """
@@ -22,7 +23,7 @@ enum Frame {
         data-units="\(Moment.units(t).joined(separator: "|"))"
         \(reader.map { keeper(of: $0) } ?? .nothing)><head><meta charset="utf-8">
         <meta name="viewport" content="width=device-width, initial-scale=1"><title>\(title) – \(site)</title>
-        <link rel="icon" href="data:,">\(area.assets.links)</head>\(body)</html>
+        <link rel="icon" href="data:,">\(area.assets.links)\(head)</head>\(body)</html>
         """
     }
 

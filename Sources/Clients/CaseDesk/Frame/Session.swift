@@ -29,20 +29,28 @@ struct Session: Sendable {
     /// the cookie, but browsers accept it only over HTTPS.
     static func cookieName(isSecure: Bool) -> String { isSecure ? "__Host-session" : "session" }
 
+    /// Returns the name of the cookie that the link in an email sets.
+    static func linkCookieName(isSecure: Bool) -> String { isSecure ? "__Secure-link" : "link" }
+
     /// Creates the session cookie. `expiresAt` is the token's expiry time in milliseconds, and
     /// `now` is the node's time.
+    ///
+    /// With `onlyCase` it is a link's cookie, which browsers send only to that case's page. Opening a
+    /// link therefore signs nobody in or out.
     static func cookie(
         _ token: String,
+        onlyCase: CaseID? = nil,
         expiresAt: Int64,
         now: Date,
         isSecure: Bool
     ) throws -> Cookie {
         let left = Double(expiresAt) / 1_000 - now.timeIntervalSince1970
         return try Cookie.validated(
-            name: cookieName(isSecure: isSecure),
+            name: onlyCase == nil
+                ? cookieName(isSecure: isSecure) : linkCookieName(isSecure: isSecure),
             value: token,
             maxAge: Int(max(0, left)),
-            path: "/",
+            path: onlyCase.map { "/my/\($0)" } ?? "/",
             secure: isSecure,
             httpOnly: true,
             sameSite: .lax

@@ -3,7 +3,7 @@
 // A draft is keyed by its form's URL and its author. It stores the case version at which typing began. Once sent, it
 // also stores its idempotency key, so that a reload cannot submit it twice.
 import { dropOwn, reader, store, stored, storedNames } from "./storage.js";
-import { track } from "./pending.js";
+import { ownPath, track } from "./pending.js";
 
 const isTicked = field => field.matches("[type=radio], [type=checkbox]");
 const isText = field => field.matches("textarea, input") && !isTicked(field);
@@ -152,7 +152,7 @@ export async function showKept() {
   await restoring;
   const id = location.pathname.split("/")[location.pathname.startsWith("/my/") ? 2 : 3];
   if (!id || !document.querySelector("#kept")) return;
-  const drafts = await Promise.all(["reply", "comment"].map(action => stored(`/cases/${id}/${action}`)));
+  const drafts = await Promise.all(["reply", "comment"].map(action => stored(`${ownPath || `/cases/${id}`}/${action}`)));
   // A composer without a reply tab still shows the note.
   const texts = drafts.flatMap(draft => replyAndNote(JSON.parse(draft || "{}").values).slice(0, composer() ? 1 : 2)).filter(Boolean);
   // An update may have removed the place while the drafts were read.

@@ -16,3 +16,6 @@ export const fetchWhole = (address, options) => track(fetch(address, options).th
   const { ok, status, redirected, url } = answer, bytes = await answer.arrayBuffer();
   return { ok, status, redirected, url, bytes, type: answer.headers.get("Content-Type"), get text() { return new TextDecoder().decode(bytes); } };
 }));
+
+// The path of a customer's case, or nothing on any other page. An email's link is valid only below that path.
+export const ownPath = location.pathname.match(/^\/my\/\w{13}$/)?.[0] ?? "";

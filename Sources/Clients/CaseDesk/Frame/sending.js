@@ -7,7 +7,7 @@ import { composer, keep, received, renewKey, textOf } from "./drafts.js";
 import { parse } from "./morph.js";
 import { markErrors, pause, refresh, say, show, shownCase, whileUnderWay } from "./regions.js";
 import { arrive, visit } from "./visits.js";
-import { fetchWhole } from "./pending.js";
+import { fetchWhole, ownPath } from "./pending.js";
 
 const { unanswered, unreadable } = document.documentElement.dataset;
 
@@ -50,11 +50,11 @@ export async function upload({ target, body, files, pictures }) {
   const tokens = body.get("files")?.split(" ") ?? [];
   for (const file of [...files, ...await Promise.all(pictures)].filter(Boolean).slice(tokens.length)) {
     say(`↑ ${file.name}`);
-    const query = `case=${target.match(/^\/cases\/(\w+)/)?.[1] ?? ""}&key=${body.get("key")}&name=${encodeURIComponent(file.name)}`;
+    const query = `case=${target.match(/^\/(?:cases|my)\/(\w+)/)?.[1] ?? ""}&key=${body.get("key")}&name=${encodeURIComponent(file.name)}`;
     // Read the file before uploading it. If the user has moved the file, `fetch` would fail as if the node were down.
     const bytes = await file.arrayBuffer().catch(() => null);
     if (!bytes) return { ok: false, status: 400, text: `<h1>${unreadable}</h1>` };
-    const answer = await fetchWhole(`/files?${query}`, { method: "POST", body: bytes });
+    const answer = await fetchWhole(`${ownPath}/files?${query}`, { method: "POST", body: bytes });
     if (!answer.ok || answer.redirected) return answer;
     tokens.push(answer.text);
     body.set("files", tokens.join(" "));

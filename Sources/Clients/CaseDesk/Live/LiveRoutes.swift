@@ -10,8 +10,10 @@ extension Area {
 }
 
 extension DeskRoutes {
-    fileprivate func addLive(to router: DeskRouter) {
-        page(router, "events") { session, request, _ in try events(session, request) }
+    fileprivate func addLive(to router: DeskRouter) { addEvents(to: router, at: "events") }
+
+    func addEvents(to router: DeskRouter, at path: RouterPath) {
+        page(router, path) { session, request, _ in try events(session, request) }
     }
 
     /// Streams the changes that the user may see. Each event ID is a resume token that works on any

@@ -9,7 +9,7 @@ import { morph, parse } from "../Frame/morph.js";
 import { showPresence } from "../Navigation/presence.js";
 import { chatOf, isUnderWay, opened, refresh, showLines, whenOver } from "../Frame/regions.js";
 import { showRings } from "./rings.js";
-import { fetchWhole, track } from "../Frame/pending.js";
+import { fetchWhole, ownPath, track } from "../Frame/pending.js";
 
 const { reader } = document.documentElement.dataset;
 const tabs = new BroadcastChannel(`cases ${reader}`);
@@ -117,7 +117,7 @@ function listen(steal) {
   const open = async () => {
     const views = await viewsOfTabs();
     if (isOver) return;
-    source = new EventSource(`/events?views=${encodeURIComponent(views.join(" "))}`);
+    source = new EventSource(`${ownPath}/events?views=${encodeURIComponent(views.join(" "))}`);
     for (const kind of ["case", "lines", "count", "page", "presence", "problems", "rings", "hint"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
     // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers. A chat can't wait.

@@ -29,7 +29,7 @@ struct FirstAccountPage {
             """
         return SignInPage.frame(
             t,
-            company: "",
+            WelcomeResponse(),
             title: t("Set up your help desk"),
             """
             <p>\(t("Create your account. You will be a supervisor and an admin."))</p>
@@ -52,10 +52,10 @@ struct FirstAccountPage {
         ).html
     }
 
-    static func ended(_ t: Language, company: String) -> HTML {
+    static func ended(_ t: Language, _ welcome: WelcomeResponse) -> HTML {
         SignInPage.frame(
             t,
-            company: company,
+            welcome,
             title: t("This desk is already set up"),
             """
             <p>\(t("The setup link ended when the first account was created."))</p>

@@ -6,7 +6,7 @@ extension DeskRoutes {
     func firstAccountPage(_ form: Form) async throws -> Response {
         let welcome = try await client.access.welcome()
         guard welcome.awaitsSetup else {
-            return html(FirstAccountPage.ended(form.t, company: welcome.company), status: .gone)
+            return html(FirstAccountPage.ended(form.t, welcome), status: .gone)
         }
         let page = FirstAccountPage(form: form, key: client.makeKey())
         return html(page.html, status: form.isValid ? .ok : .badRequest)

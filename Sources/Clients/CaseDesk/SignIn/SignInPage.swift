@@ -1,3 +1,4 @@
+import CaseChannels
 import CaseClient
 import Translations
 import WebPages
@@ -28,7 +29,7 @@ struct SignInPage {
     var html: HTML {
         Self.frame(
             t,
-            company: welcome.company,
+            welcome,
             for: audience,
             title: audience == .staff ? t("Sign in") : t("See your cases"),
             """
@@ -47,7 +48,7 @@ struct SignInPage {
             : t("A sign-in link is on its way to \(address).")
         return Self.frame(
             t,
-            company: welcome.company,
+            welcome,
             for: audience,
             title: t("Check your email"),
             """
@@ -62,20 +63,21 @@ struct SignInPage {
     /// Wraps the content of a page for somebody who is not signed in.
     static func frame(
         _ t: Language,
-        company: String,
+        _ welcome: WelcomeResponse,
         for audience: Audience = .staff,
         title: String,
         _ content: HTML
     ) -> HTML {
         let fallback = audience == .staff ? "CaseCluster" : t("Customer support")
-        let site = company.isEmpty ? fallback : company
+        let site = welcome.company.isEmpty ? fallback : welcome.company
         return Frame.page(
             t,
             in: .signIn,
             title: title,
             site: site,
+            head: welcome.brand.styleLink,
             body: """
-                <body class="mine sign-in"><header class="top"><b translate="no">\(site)</b></header>
+                <body class="mine branded sign-in"><header class="top">\(welcome.brand.mark(of: site))</header>
                 <main><h1>\(title)</h1>\(content)</main></body>
                 """
         )

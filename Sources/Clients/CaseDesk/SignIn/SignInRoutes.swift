@@ -9,8 +9,7 @@ extension Area {
 }
 
 extension DeskRoutes {
-    /// The maximum size of a form without a session, in bytes. It fits a token and a customer's
-    /// comment on a solution.
+    /// The maximum size of a form without a session, in bytes. It fits the longest token.
     static let signInBytesMax = 32 << 10
 
     fileprivate func addSignIn(to router: DeskRouter) {
@@ -27,7 +26,7 @@ extension DeskRoutes {
         publicForm(router, "signin/link") { try await openLink($0) }
         publicForm(router, "signin/account") { try await describeLink($0) }
         router.post("signout") { request, _ in
-            try await anonymous(request) { _ in try await signOut(request) }
+            try await anonymous(request) { _ in try await signOut(sessionToken(of: request)) }
         }
         router.get("setup") { request, _ in
             try await anonymous(request) { try await firstAccountPage(Form($0)) }
@@ -44,11 +43,11 @@ extension DeskRoutes {
         do {
             return try await body(t)
         } catch let error as CaseClientError {
-            return html(ErrorPage.html(t, error), status: Self.status(of: error))
+            return html(await errorPage(t, error), status: Self.status(of: error))
         }
     }
 
-    private func publicForm(
+    func publicForm(
         _ router: DeskRouter,
         _ path: String,
         _ body: @escaping @Sendable (Form) async throws -> Response
@@ -69,7 +68,6 @@ extension DeskRoutes {
 
     func signIn(_ form: Form) async throws -> Response {
         let (t, token) = (form.t, form["token"])
-        if form.values.given("answer") != nil { return try await openCaseLink(form) }
         do {
             return try await startSession(token, form)
         } catch let error as CaseClientError where error.isWrongToken {
@@ -104,7 +102,7 @@ extension DeskRoutes {
         return html(try await signInPage(audience, form).html, status: .unauthorized)
     }
 
-    private static func isCustomers(_ token: String) -> Bool { token.hasPrefix("ccl_") }
+    static func isCustomers(_ token: String) -> Bool { token.hasPrefix("ccl_") }
 
     /// Exchanges a token for a session, and opens the user's first page. If the form is submitted
     /// twice, both requests get the same session. Otherwise the second would fail for a one-time
@@ -119,17 +117,27 @@ extension DeskRoutes {
         return response
     }
 
-    /// Sets the session cookie. `end` is in milliseconds since 1970.
-    func keep(_ token: String, until end: Int64, in response: inout Response) throws {
+    /// Sets the session cookie, or a link's for `onlyCase`. `end` is in milliseconds since 1970.
+    func keep(
+        _ token: String,
+        onlyCase: CaseID? = nil,
+        until end: Int64,
+        in response: inout Response
+    ) throws {
         response.setCookie(
-            try Session.cookie(token, expiresAt: end, now: now(), isSecure: isSecure)
+            try Session.cookie(
+                token,
+                onlyCase: onlyCase,
+                expiresAt: end,
+                now: now(),
+                isSecure: isSecure
+            )
         )
     }
 
     /// Ends the session in the cluster. If that fails, the browser keeps its cookie and shows an
     /// error.
-    private func signOut(_ request: Request) async throws -> Response {
-        let token = request.cookies[Session.cookieName(isSecure: isSecure)]?.value ?? ""
+    func signOut(_ token: String, onlyCase: CaseID? = nil) async throws -> Response {
         do throws(CaseClientError) {
             if !token.isEmpty {
                 try await client.directory.signOut(options: CaseCallOptions(token: token))
@@ -140,7 +148,7 @@ extension DeskRoutes {
         }
         let audience: SignInPage.Audience = Self.isCustomers(token) ? .customer : .staff
         var response = Response.redirect(to: audience.path)
-        try keep("", until: 0, in: &response)
+        try keep("", onlyCase: onlyCase, until: 0, in: &response)
         return response
     }
 }
