@@ -19,7 +19,8 @@ def sam(node):
 @pytest.fixture
 def shop(node):
     with Shop(node.address.rpartition(":")[2]) as shop:
-        node.ctl("widget", "add", "shop", "--site", shop.address, "--colour", "#ffd400", "--privacy-link", f"{shop.address}/privacy")
+        node.ctl("brand", "set", "--color", "#ffd400")
+        node.ctl("widget", "add", "shop", "--site", shop.address, "--privacy-link", f"{shop.address}/privacy")
         yield shop
 
 
@@ -151,10 +152,11 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
         tab.has(*lines, "Is it plugged in?")
     assert sam.read(case) == [*lines, "Is it plugged in?"]
 
-    # A chosen face is not lost when the visitor writes on.
+    # A chosen face is not lost when the visitor answers the question beside it.
     sam.do("resolve", case, "Plug it in.")
-    ann.frame.get_by_role("button", name="Yes, this solved it").click()
     ann.frame.get_by_title("Very good").click()
+    ann.frame.get_by_role("button", name="Yes, this solved it").click()
+    expect(ann.frame.locator("#question")).to_be_hidden()
     ann.box.fill("One more thing")
     ann.see("Thank you for your rating.")
     assert sam.do("show", case)[0]["survey"]["rating"] == 5

@@ -10,6 +10,8 @@ from playwright.sync_api import expect
 
 from stage import Screen
 
+PIXEL = bytes.fromhex("47494638396101000100800000000000ffffff2c00000000010001000002024401003b")
+
 
 @pytest.fixture
 def site():
@@ -86,12 +88,17 @@ def test_an_admin_sets_chat_and_form_up_without_a_terminal(node, browser, sam, s
     admin.see("The signing key was created", "main")
     expect(page.locator("#signing-key")).to_have_count(0)
 
-    go("Web form")
+    go("Brand")
     page.get_by_label("Brand color").fill("FD0")
+    expect(page.frame_locator(".email-frame").get_by_role("link", name="View your case")).to_have_css("background-color", "rgb(255, 221, 0)")
+    page.get_by_label("Logo", exact=True).set_input_files({"name": "logo.gif", "mimeType": "image/gif", "buffer": PIXEL})
+    admin.submit()
+    go("Web form")
+    expect(preview.locator("header img")).to_have_js_property("naturalWidth", 1)
     expect(preview.locator("header")).to_have_css("background-color", "rgb(255, 221, 0)")
     admin.submit(greeting="Ask us anything")
     [widget] = node.ctl("widget", "list")
-    assert (widget["colour"], widget["sites"]) == ("#ffdd00", [site.shop])
+    assert widget["sites"] == [site.shop]
     site.page = page.locator("#line").text_content()
     visitor = browser.new_context().new_page()
     visitor.goto(site.shop)
@@ -103,6 +110,6 @@ def test_an_admin_sets_chat_and_form_up_without_a_terminal(node, browser, sam, s
     assert visitor.reload().status == 404
     press("Restore")
     assert visitor.reload().status == 200
-    assert node.ctl("widget", "list")[0]["colour"] == "#ffdd00"
+    assert node.ctl("widget", "list")[0]["greeting"] == "Ask us anything"
     go("Audit log")
     expect(page.locator(".audit li", has_text="created a signing key")).to_have_count(1)

@@ -61,15 +61,25 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     kim.see("Did this solve your problem?", "#answer")
     look(pictures, kim, "customer-resolved")
 
-    # Mail scanners run scripts too.
-    page.goto(emailed("/case/fails"))
+    # A link opens its case at once, also in a browser that is not signed in. Mail scanners run scripts too.
+    page.context.clear_cookies()
+    page.goto(emailed("/case/rate/2"), wait_until="commit")
+    expect(page.get_by_role("radio", name="Bad", exact=True)).to_be_checked()
+    assert node.ctl("case", "show", case, token=sam)[0]["survey"] is None
+    look(pictures, kim, "customer-rating")
+    page.get_by_role("button", name="Send rating").click()
+    kim.see("Thank you for your rating.", "#answer")
+    page.goto(emailed("/case/fails"), wait_until="commit")
+    kim.see("Sorry about that.", "#answer")
     expect(page).to_have_title("Broadband down – Tallvik Fibre")
     assert "ccl_" not in page.url and node.ctl("case", "show", case, token=sam)[0]["status"] == "resolved"
     page.locator("textarea").fill("Still down")
     # A brief outage, as when the cluster has no leader.
-    page.route("**/signin", lambda route: route.fulfill(status=503), times=1)
+    page.route("**/reject-solution", lambda route: route.fulfill(status=503), times=1)
     page.locator("button.primary").click()
-    kim.see("Still down")
+    kim.see("Still down", "#log")
+    node.ctl("case", "comment", case, "--text", "We are on our way.", "--keep-open", token=sam)
+    kim.see("We are on our way.", "#log")
 
     # A text that was not sent can still be copied.
     page.locator("#answer textarea").fill("Half a reply")
@@ -77,7 +87,4 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     page.get_by_text("Close this case").click()
     page.get_by_role("button", name="Yes, close it").click()
     expect(page.locator("#kept textarea")).to_have_value("Half a reply")
-    page.get_by_label("Anything to add?").fill("Quick work")
-    page.get_by_role("button", name="Send rating").click()
-    has_error("[name=rating][value='1']", "Choose a rating from 1 to 5.")
-    look(pictures, kim, "customer-rating")
+    kim.see("How did we do?", "#answer")

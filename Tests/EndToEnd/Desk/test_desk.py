@@ -67,8 +67,8 @@ def test_a_case_is_live_on_three_screens_from_question_to_rating(node, browser, 
     ann.see("A new bulb is on its way.")
     pictures(ann, "customer")
     ann.page.get_by_role("button", name="Yes, this solved it").click()
-    ann.see("How did we do?", "#answer")
-    sam.see("Closed", "#moves")
+    for screen in ann, sam:
+        screen.see("Closed", "#moves")
     ann.page.locator("[name=rating]").nth(4).check()
     ann.page.get_by_role("button", name="Send rating").click()
     ann.see("Thank you", "#answer")

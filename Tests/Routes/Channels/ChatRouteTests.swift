@@ -14,10 +14,9 @@ import Testing
             let sam = try await node.add("sam", .supervisor)
             try await node.ctl("widget add shop --site Shop.example.com/cart")
             let key = try await node.ctl("widget key shop")[0]["key"].text
-            try await node.ctl("widget set shop --colour #0A7D55")
             check(
-                try await node.ctl("widget list").items.map { $0.pick("queue", "sites", "colour") },
-                is: [["default", ["https://shop.example.com"], "#0a7d55"]]
+                try await node.ctl("widget list").items.map { $0.pick("queue", "sites") },
+                is: [["default", ["https://shop.example.com"]]]
             )
 
             try node.directory.write("One lamp", to: "receipt.txt")

@@ -74,7 +74,6 @@ import Testing
 
             let reader = Session(node)
             try await reader.open(link: email.text.match(#"\S+/case#ccl_\S+"#))
-            try await reader.press("View your case")
             reader.see("Sent in your name", in: "#log")
             let answers = "In-Reply-To: \(email["Message-ID"])"
             let others = [

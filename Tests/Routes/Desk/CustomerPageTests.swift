@@ -4,8 +4,8 @@ import TestTraits
 import Testing
 
 @Suite(.short) struct CustomerPageTests {
-    /// Mail scanners open links, so the links below a solution lead to a button.
-    @Test func aLinkInAnEmailChangesNothingUntilItsButtonIsPressed() async throws {
+    /// Mail scanners open links and run their scripts, so a choice in an email leads to a button.
+    @Test func aLinkOpensItsCaseAtOnceAndChangesNothingUntilAButtonIsPressed() async throws {
         try await withOffice { office, node in
             let (outbox, id) = try await (office.openOutbox(), office.open("Dark hall"))
             let kim = Session(node)
@@ -15,24 +15,39 @@ import Testing
                     "case propose-solution \(id) --note bulb --message 'See if it \(answer).'",
                     as: office.eva
                 )
-                link = try await outbox.email { $0.text.contains("See if it \(answer).") }.text
-                    .match(#"http\S+/case/\#(answer)#\S+"#)
+                let email = try await outbox.email { $0.text.contains("See if it \(answer).") }
+                try await until("the delivery is recorded") {
+                    try await office.shown(id)["due_at"] != .null
+                }
+                let before = try await office.shown(id)["version"]
+                let links = email.text.split(separator: "\n").filter { $0.contains("#ccl_") }
+                check(links.count, is: 7)
+                for found in links {
+                    let scanner = Session(node)
+                    check(try await scanner.request(.head, String(found)), is: 200)
+                    try await scanner.open(link: String(found))
+                    scanner.see("See if it \(answer).", in: "#log")
+                    scanner.see(1, of: "main button")
+                    check(scanner.address + scanner.html, lacks: "ccl_")
+                    check(scanner.header("Cache-Control"), is: "no-store")
+                }
+                check(try await office.shown(id)["version"], is: before)
+                link = try email.text.match(#"http\S+/case/\#(answer)#\S+"#)
                 try await kim.open(link: link)
-                check(try await office.shown(id)["status"], is: "resolved")
-                try await kim.submit(["text": "Thank you: it \(answer)"], in: "#case-link")
+                try await kim.submit(["text": "Thank you: it \(answer)"], in: "#answer form")
                 check(kim.path, is: "/my/\(id)")
                 check(try await office.shown(id)["status"].text, is: status)
                 kim.see("Thank you: it \(answer)", in: "#log")
             }
             kim.see("How did we do?", in: "#answer")
 
-            // Words that come too late stay in their field.
             try await kim.open(link: link.replacing("/works#", with: "/fails#"))
-            try await kim.submit(["text": "Dark again"], in: "#case-link")
-            kim.see("Your text was not sent. This case is closed.", in: "[role=alert]")
-            check(try kim.field("text").value, is: "Dark again")
+            kim.see("This case is closed.", in: "#answer")
+            // Words that come too late can still be copied.
+            try await kim.post("/my/\(id)/reject-solution", ["key": "late", "text": "Dark again"])
+            kim.see("Your text was not sent", in: "[role=alert]")
+            check(try kim.find("#kept textarea").value, is: "Dark again")
             try await kim.open(link: "/case#ccl_" + String(repeating: "x", count: 90))
-            try await kim.press("View your case")
             kim.see("This link does not work any more.", in: "[role=alert]")
 
             // A case that was closed with a comment stays in its owner's list until it is read.
@@ -51,9 +66,97 @@ import Testing
                     #"http\S+/case#\S+"#
                 )
             )
-            try await kim.press("View your case")
             try await kim.press("Yes, close it")
             check(try await office.shown(live)["status"], is: "closed")
+        }
+    }
+
+    @Test func aLinkOpensOneCaseAndSignsNobodyInOrOut() async throws {
+        try await withOffice { office, node in
+            let outbox = try await office.openOutbox()
+            var links: [(id: String, link: String)] = []
+            for subject in ["Dark hall", "Dark attic"] {
+                let id = try await office.open(subject)
+                try await node.ctl(
+                    "case comment \(id) --text 'About the \(subject)'",
+                    as: office.eva
+                )
+                let email = try await outbox.email { $0.text.contains("About the \(subject)") }
+                links.append((id, try email.text.match(#"http\S+/case#\S+"#)))
+            }
+            let (hall, attic) = (links[0], links[1])
+            let browser = try await node.signIn("eva")
+            try await browser.open(link: hall.link)
+            browser.see("Via the link sent to kim@kund.example", in: "main > footer")
+            try await browser.visit("/my/\(attic.id)")
+            check(browser.path, is: "/desk/mine")
+
+            // Each case keeps its own link, and its forms and files don't use the agent's session.
+            try await browser.open(link: attic.link)
+            try await browser.visit("/my/\(hall.id)")
+            try await browser.press("Send", ["Write to us": "A photo"], files: ["a.txt": [65]])
+            browser.see("A photo", in: "#log .me")
+            try await browser.click("a.txt")
+            check(browser.html, is: "A")
+
+            try await browser.visit("/my/\(hall.id)")
+            try await browser.press("Sign out")
+            for (id, path) in [(hall.id, "/desk/mine"), (attic.id, "/my/\(attic.id)")] {
+                try await browser.visit("/my/\(id)")
+                check(browser.path, is: path)
+            }
+
+            // A sign-in link needs its button, also at the address of a case's link.
+            let (stranger, signIn) = (Session(node), try await node.link(for: "sam"))
+            try await stranger.open(link: signIn.replacing("/signin#", with: "/case#"))
+            check(stranger.status == 401 && stranger.cookies.isEmpty)
+            try await stranger.open(link: signIn)
+            check(stranger.path, is: "/desk/mine")
+        }
+    }
+
+    @Test func anUnhappyCustomerRatesInTwoClicksAndCanStillReject() async throws {
+        try await withOffice { office, node in
+            let (outbox, id) = try await (office.openOutbox(), office.open("Dark hall"))
+            func resolve(_ words: String, choosing word: String) async throws -> String {
+                try await node.ctl("case resolve \(id) --message", words, as: office.eva)
+                let email = try await outbox.email { $0.text.contains(words) }
+                let link = try email.text.match("\n\(word):\n(\\S+)")
+                check(email.html, has: #"href="\#(link)""#)
+                return link
+            }
+            let (kim, bad) = (Session(node), try await resolve("Try the switch.", choosing: "Bad"))
+            try await kim.open(link: bad)
+            check(try kim.find("[name=rating][checked]").value, is: "2")
+            check(try await office.shown(id)["survey"], is: .null)
+            try await kim.press("Send rating", ["text": "Slow"])
+            try await kim.click("Change your rating")
+            try await kim.press("Send rating", ["rating": "1"])
+            check(
+                try await office.shown(id).pick("status", "survey"),
+                is: ["resolved", ["rating": 1, "text": "Slow"]]
+            )
+            kim.see("Yes, this solved it", in: "#answer")
+            try await kim.press("No, I still need help")
+            try await kim.open(link: bad)
+            kim.see("You can rate it once it is resolved.", in: "#answer")
+
+            try await kim.open(link: resolve("A new bulb.", choosing: "Very good"))
+            try await kim.press("Send rating")
+            check(try await office.shown(id)["survey"]["rating"], is: 5)
+            check(try await office.shown(id)["status"], is: "resolved")
+        }
+    }
+
+    @Test func aMergedCaseLeadsToTheCustomersOwnCaseThatGoesOn() async throws {
+        try await withOffice { office, node in
+            try await node.add("kim", .requester) { $0.addresses = ["kim@kund.example"] }
+            let (first, second) = try await (office.mail("Dark hall"), office.mail("Still dark"))
+            try await node.ctl("case merge \(second) --into \(first)", as: office.sam)
+            let kim = try await node.signIn("kim")
+            try await kim.visit("/my/\(second)")
+            try await kim.click("Go to case #")
+            check(kim.path, is: "/my/\(first)")
         }
     }
 
@@ -98,7 +201,7 @@ import Testing
             kim.see("Did this solve your problem?", in: "#answer")
             try await kim.press("Yes, this solved it")
             try await kim.press("Send rating", ["Anything to add?": "Quick work"])
-            check(try error(of: "rating"), is: "Choose a rating from 1 to 5.")
+            check(try error(of: "rating"), is: "Choose a rating.")
             try await kim.press("Send rating", ["rating": "5"])
             kim.see("Thank you for your rating.", in: "#answer")
             check(try await office.shown(id)["survey"], is: ["rating": 5, "text": "Quick work"])

@@ -58,15 +58,15 @@ import Testing
 
             let kofi = Session(node)
             try await kofi.open(link: email.text.match(#"\S+/case#ccl_\S+"#))
-            try await kofi.submit(in: "#case-link")
             kofi.see("We handle this together with another case.", in: "#answer")
             kofi.see(no: "How did we do?")
+            check(kofi.html, lacks: first)
             try await kofi.press("Send", ["Write to us": "Any news?"])
             kofi.see("We have received your message.", in: "#answer")
             try await eva.wait(for: "Any news?", in: "#log")
             let link = try email.text.match(#"\S+/case#ccl_\S+"#)
             try await kofi.open(link: link.replacing("/case#", with: "/case/works#"))
-            try await kofi.submit(in: "#case-link")
+            try await kofi.press("Send")
             kofi.see("We have received your message.", in: "#answer")
             try await eva.wait(for: "Yes, this solved it", in: "#log")
 

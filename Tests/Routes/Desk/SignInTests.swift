@@ -192,7 +192,6 @@ import Testing
             let email = try await outbox.email { $0.text.contains("Change the bulb.") }
             let (old, ann) = (try email.text.match(#"http\S+/case#\S+"#), Session(node))
             try await ann.open(link: old)
-            try await ann.press("View your case")
             check(ann.path, is: "/my/\(id)")
 
             try await node.ctl("token rotate-key", as: sam, refuses: "wrong-role")
@@ -202,10 +201,10 @@ import Testing
             admin.see("The token key was rotated.", in: "[role=status]")
             try await admin.visit("/settings/audit")
             admin.see("rotated the token key")
-            check(try await home(of: ann), is: "/signin")
+            try await ann.reload()
+            check(ann.path, is: "/my/signin")
 
             try await ann.open(link: old)
-            try await ann.press("View your case")
             ann.see("Ask for a new link", in: "[role=alert]")
             try await ann.press("Email me a sign-in link", ["email": "ann@kund.example"])
             let new = try await outbox.email { $0.text.contains("/my/signin#") }
@@ -266,9 +265,10 @@ import Testing
             try await former.open(link: email.text.match(#"http\S+/case#\S+"#))
             former.see("Tallvik Fibre")
             try await node.ctl("case update \(id) --requester-address bo@kund.example", as: sam)
-            try await former.press("View your case")
+            try await former.visit(former.path, status: 404)
             check(former.path, is: "/my/\(id)")
             former.see(["This link no longer opens the case"], in: "h1")
+            former.see("Tallvik Fibre", in: ".top")
         }
     }
 

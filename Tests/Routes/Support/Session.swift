@@ -10,6 +10,8 @@ final class Session {
     let node: TestNode
     var language: String
     var cookies: [String: String] = [:]
+    /// The cookies that are only for one path and those below it, as `name=value` by that path.
+    private var scopedCookies: [String: String] = [:]
     /// The seconds for which each cookie was last set.
     var cookieLifetimes: [String: Int] = [:]
     /// The headers that a proxy adds to every request.
@@ -85,9 +87,11 @@ final class Session {
     ) async throws {
         let target = String(target.prefix { $0 != "#" }.trimmingPrefix(/https?:\/\/[^\/]*/))
         address = target.isEmpty ? address : target.hasPrefix("?") ? path + target : target
+        let scoped = scopedCookies.filter { "\(path)/".hasPrefix("\($0.key)/") }.map(\.value)
+        let jar: [String] = scoped + cookies.map { "\($0)=\($1)" }
         let usual = [
             "Accept-Language": language, "Sec-Fetch-Site": "same-origin",
-            "Cookie": cookies.map { "\($0)=\($1)" }.joined(separator: "; "),
+            "Cookie": jar.joined(separator: "; "),
             "Content-Type": method == .post ? "application/x-www-form-urlencoded" : "",
         ]
         let sent = usual.merging(proxyHeaders) { $1 }.merging(more) { $1 }.filter { !$1.isEmpty }
@@ -96,7 +100,12 @@ final class Session {
         for cookie in headers[values: .setCookie] {
             let (name, value) = (try cookie.match("[^=]+"), try cookie.match("=([^;]*)"))
             cookieLifetimes[name] = cookie.firstMatch(of: /Max-Age=(\d+)/).flatMap { Int($0.1) }
-            cookies[name] = cookieLifetimes[name] == 0 ? nil : value
+            let isRemoval = cookieLifetimes[name] == 0
+            if let scope = cookie.firstMatch(of: #/Path=(\/[^;]+)/#) {
+                scopedCookies[String(scope.1)] = isRemoval ? nil : "\(name)=\(value)"
+            } else {
+                cookies[name] = isRemoval ? nil : value
+            }
         }
     }
 
@@ -121,14 +130,14 @@ final class Session {
     }
 
     /// Opens a link with a secret after its `#`, and puts the secret where the page's script does.
-    /// A sign-in link's form is then sent. The forms of other links are left to the test.
+    /// The form of a case's link or a sign-in link is then sent. The setup's is left to the test.
     func open(link: String, at: SourceLocation = #_sourceLocation) async throws {
         try await visit(link, at: at)
         let secret = try link.match("#(.+)", at: at)
         let template = all("template[data-link]").first
         let fields = (template ?? page).all("[name=token], [name=secret]")
         for field in fields { field["value"] = secret }
-        if let form = template?.all("form").first {
+        if let form = template?.all("form").first ?? all("#case-link").first {
             try await send(form, fields: form.all("input"), at: at)
         }
     }
@@ -240,7 +249,8 @@ final class Session {
             let query =
                 [("case", form["data-case"] ?? ""), ("name", name)]
                 + values.filter { $0.0 == "key" }
-            guard try await request(.post, "/files?\(Self.encode(query))", body: bytes) == 200
+            let own = action.hasPrefix("/my/") ? "/my/\(form["data-case"] ?? "")" : ""
+            guard try await request(.post, "\(own)/files?\(Self.encode(query))", body: bytes) == 200
             else { return }
             tokens.append(html)
         }

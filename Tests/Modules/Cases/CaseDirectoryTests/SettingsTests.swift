@@ -20,7 +20,7 @@ import Testing
                 "trusted-proxies=", "visitor-cases=10", "widget-cases=300",
                 "suspended-cases=2000",
                 "visitor-lines=30", "visitor-line-bytes=4096", "mail-relay=", "desk-address=",
-                "centre-name=",
+                "centre-name=", "brand-color=#2257c4", "website=",
                 "sender-name=", "signature=", "language=en", "satisfaction-question=on",
                 "mask-card-numbers=on", "private-webhooks=off", "crm-link=",
                 "setup-checklist=on",

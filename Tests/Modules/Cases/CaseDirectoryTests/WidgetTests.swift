@@ -16,7 +16,7 @@ import Testing
             "Shop.Example.com/cart", "https://shop.example.com:443", "http://localhost:8080",
             "*.example.org",
         ]
-        (widget.colour, widget.signingKey) = ("#0A7D55", [])
+        widget.signingKey = []
         cluster.must(.putWidget(widget))
         let stored = try #require(try cluster.reloaded().widget("shop"))
         #expect(
@@ -24,7 +24,7 @@ import Testing
                 "http://localhost:8080", "https://*.example.org", "https://shop.example.com",
             ]
         )
-        #expect(stored.colour == "#0a7d55" && stored.queue == QueueID("default"))
+        #expect(stored.queue == QueueID("default"))
         #expect(stored.signingKey == [7] && stored.withoutSecrets.signingKey.isEmpty)
     }
 
@@ -34,7 +34,7 @@ import Testing
         ("sites", "https:"), ("sites", ""), ("sites", "a.example; script-src *"),
         ("sites", "a.example b.example"), ("sites", "ftp://a.example"),
         ("sites", "a.example:99999"),
-        ("sites", "eve@a.example"), ("colour", "red"), ("colour", "#fff;}x"),
+        ("sites", "eve@a.example"),
         ("privacy_link", "javascript:alert(1)"),
     ])
     mutating func aValueThatCouldChangeAPageIsRefused(field: String, value: String) {
@@ -42,7 +42,6 @@ import Testing
         switch field {
         case "name": widget.name = value
         case "sites": widget.sites = [value]
-        case "colour": widget.colour = value
         default: widget.privacyLink = value
         }
         guard case .refused(.invalid("widget.\(field)", _)) = cluster.apply(.putWidget(widget))

@@ -47,6 +47,26 @@ import Testing
         #expect(!html.contains("<script>") && !html.contains("<&>") && !html.contains("<ann@"))
     }
 
+    @Test func aReplyThatQuotesOurLogoHasNoPictureAndStillNamesItsCase() throws {
+        var branded = layout
+        branded.look.logoURL = "https://desk.example/brand/logo/0123456789abcdef"
+        branded.footer = "[Case 0123456789ABC]"
+        let raw = """
+            From: ann@example.net
+            Subject: Re: Lamp
+            Content-Type: text/html
+
+            <div>It is <b>light</b> again.</div><div>On Mon, 2 Mar 2026 at 10:00, Eva wrote:</div>
+            <blockquote>\(branded.html.markup)</blockquote>
+            """
+        #expect(
+            raw.contains("<img src=\"\(branded.look.logoURL)\" alt=\"Lamps &#60;&#38;&#62; Co\"")
+        )
+        let reply = try MailParser.parse(Array(raw.utf8))
+        #expect(reply.html.contains("<b>light</b>") && !reply.html.contains("<img"))
+        #expect(reply.fullText.contains("[Case 0123456789ABC]"))
+    }
+
     /// The arguments are what Gmail and Outlook write around the quoted HTML.
     @Test(arguments: [
         (

@@ -25,6 +25,12 @@ extension ServiceContext {
     ) {
         router.unary(method) { [self] request, reply in
             answering(reply) { [self] actor throws(WireError) in
+                // The directory knows no holder of an email's link, and would answer "not found".
+                if actor.role == .requester,
+                    actor.isByLink || system.machine.state.principal(actor.id) == nil
+                {
+                    throw .forbidden(actor.role, needs: "staff or an admin")
+                }
                 let scope = try scope(actor, method.path, request)
                 let change = try read(request, actor)
                 proposeSystem(

@@ -187,6 +187,40 @@ import Testing
         #expect(Fixture.result(closed, link, by: .system).refusal == .alreadyDone(action: .link))
     }
 
+    @Test func aRatingChangesNoStatusAndIsAskedForAgainAfterAReopening() throws {
+        func rate(_ record: CaseRecord, _ rating: UInt8) -> Result<CaseStep, CaseRefusal> {
+            Fixture.result(record, .submitSurvey(Survey(rating: rating, text: "")), by: .link)
+        }
+        func step(
+            _ record: CaseRecord,
+            _ name: ActionName,
+            by who: Fixture.Who
+        ) throws -> CaseRecord {
+            try Fixture.result(record, Fixture.action(name, by: who), by: who).get().record
+        }
+        let resolved = Fixture.record(.resolved)
+        var record = try rate(rate(resolved, 2).get().record, 1).get().record
+        #expect(record.status == .resolved && record.dueAt == resolved.dueAt)
+        #expect(record.redactedForRequester().survey?.rating == 1)
+
+        record = try step(record, .rejectSolution, by: .link)
+        #expect(record.survey?.rating == 1 && record.redactedForRequester().survey == nil)
+        #expect(rate(record, 5).refusal == .wrongStatus(action: .submitSurvey, status: .open))
+        record = try step(step(record, .proposeSolution, by: .owner), .acceptSolution, by: .link)
+        record = try rate(record, 5).get().record
+        #expect(record.status == .closed && record.survey?.rating == 5)
+        #expect(rate(record, 4).refusal == .alreadyDone(action: .submitSurvey))
+    }
+
+    @Test func theNextCustomerOfACaseDoesNotReadTheFormerOnesRating() throws {
+        let rating = CaseAction.submitSurvey(Survey(rating: 1, text: "My code is 4711"))
+        let rated = try Fixture.result(Fixture.record(.resolved), rating, by: .requester).get()
+            .record
+        let update = CaseAction.update(FieldUpdate(requesterAddress: "other@example.org"))
+        let record = try Fixture.result(rated, update, by: .owner).get().record
+        #expect(record.survey != nil && record.redactedForRequester().survey == nil)
+    }
+
     @Test(arguments: [UInt8(0), 6, 255])
     func aRatingIsOneToFive(rating: UInt8) {
         let survey = CaseAction.submitSurvey(Survey(rating: rating, text: ""))

@@ -124,7 +124,7 @@ extension MailTests {
             _ = try await awaitDeliveries(scene, id, 1)
             let mail = try scene.mails()[0]
             #expect(mail.sender.displayName == "Hjälpen (Sanna)")
-            #expect(mail.text.contains("Visa ditt ärende") && !mail.text.contains("/case/works"))
+            #expect(mail.text.contains("Visa ditt ärende") && !mail.text.contains("/case/"))
             let link = String(try #require(mail.text.firstMatch(of: /ccl_\S+/)).output)
             _ = try await scene.node.execute(id, .acceptSolution(.init()), token: link)
             #expect(try await !scene.node.get(id, token: link).actions.contains("submit-survey"))

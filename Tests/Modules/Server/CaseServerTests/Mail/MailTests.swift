@@ -127,6 +127,7 @@ import Testing
                 "Löste det här ditt problem?",
                 "Ja, det löste problemet:\nhttps://desk.example.com/case/works#ccl_",
                 "Nej, jag behöver fortfarande hjälp:\nhttps://desk.example.com/case/fails#ccl_",
+                "Mycket dåligt:\nhttps://desk.example.com/case/rate/1#ccl_",
                 "svara senast den \(day.trimmingPrefix("0")) ",
             ] {
                 #expect(answer.text.contains(words), "\(answer.text)")
