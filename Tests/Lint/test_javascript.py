@@ -8,8 +8,9 @@ from deno import find_deno_bin
 from cluster import ROOT
 
 # Deno knows only its own globals, and has no setting for more.
-BROWSER_GLOBALS = """AudioContext CSS CSSStyleSheet DOMParser GainNode Image KeyboardEvent MouseEvent MutationObserver Notification
-    OscillatorNode ResizeObserver document focus getSelection history indexedDB innerHeight matchMedia parent""".split()
+BROWSER_GLOBALS = """AudioContext CSS CSSStyleSheet DOMParser Element GainNode HTMLElement HTMLTextAreaElement Highlight Image InputEvent
+    KeyboardEvent MouseEvent MutationObserver Node NodeFilter Notification OscillatorNode Range ResizeObserver StaticRange
+    customElements document focus getComputedStyle getSelection history indexedDB innerHeight matchMedia parent""".split()
 # The node declares these names when it serves the script.
 DECLARED = {"loader.js": ["given"]}
 

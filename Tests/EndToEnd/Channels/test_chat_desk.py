@@ -62,7 +62,7 @@ def eva(node, browser, samples):
 
 def test_an_agent_holds_several_chats(node, eva, pictures):
     page, keyboard = eva.page, eva.page.keyboard
-    field = page.locator("#composer textarea")
+    field = page.locator("#composer [role=textbox]")
     page.evaluate(f"() => {{ {COUNT_TONES} }}")
 
     ann = Visitor(node, "My parcel has not come", name="Ann Lind", address="ann@example.org")
@@ -96,7 +96,7 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     ann.post("lines", text="It is order 1042")
     eva.see("It is order 1042")
     keyboard.type(" our store")
-    expect(field).to_have_value("It left our store")
+    expect(field).to_have_text("It left our store")
     expect(page.locator("#notice")).to_be_hidden()
     assert page.locator("#log .line").first.evaluate("line => line.isKept")
 
@@ -109,7 +109,7 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     node.ctl("case", "close", cy.case, "Gone", token=sam)
     Visitor(node, "Can I pay by invoice?", name="Bo Ek")
     eva.see("Chat from Bo Ek", "#rings")
-    expect(field).to_have_value("It left our store")
+    expect(field).to_have_text("It left our store")
     field.focus()
     keyboard.press("Alt+a")
     eva.see("Can I pay by invoice?")
@@ -121,7 +121,7 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     expect(page.locator(f"#ring-{ann.case}:not(.read)")).to_contain_text("Are you there?")
     pictures(eva, "chat-other-line")
     keyboard.press("Alt+a")
-    expect(field).to_have_value("It left our store")
+    expect(field).to_have_text("It left our store")
     expect(field).to_be_focused()
     keyboard.press("Enter")
     until("Ann has the reply", lambda: ann.got("line")[-1]["text"] == "It left our store")
@@ -210,7 +210,7 @@ def test_the_desk_says_that_a_visitor_has_left(node, eva, pictures):
     with bo.stream() as stream:
         next(line for line in stream if b'"state"' in line)
         eva.page.locator("#rings").get_by_role("button", name="Accept").click()
-        expect(eva.page.locator("#composer textarea")).to_be_focused()
+        expect(eva.page.locator("#composer [role=textbox]")).to_be_focused()
     eva.page.keyboard.type("Yes, you can.\n")
     eva.see("Bo has left, and gave no email address.", "#visitor", seconds=40)
     eva.see("Not seen, no address")

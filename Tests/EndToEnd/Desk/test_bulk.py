@@ -56,7 +56,7 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
     pane.get_by_role("button", name="Back").click()
     pane.get_by_label("Message").fill("Hello {first_name}, it works again.")
     page.evaluate("releaseDrafts()")
-    expect(pane.get_by_label("Message")).to_have_value("Hello {first_name}, it works again.")
+    expect(pane.get_by_label("Message")).to_have_text("Hello {first_name}, it works again.")
     pane.get_by_label("After sending").select_option("resolved")
     pictures(eva, "bulk-reply")
     pane.get_by_role("button", name="Continue").click()

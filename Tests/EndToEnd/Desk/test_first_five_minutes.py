@@ -60,10 +60,11 @@ def answer_a_sample(mia, pictures):
     mia.see("Berg Translations", "#customer")
     expect(mia.page.locator("#customer .others li")).to_have_count(2)
     expect(mia.page.locator("#log img")).not_to_have_js_property("naturalWidth", 0)
-    mia.page.locator("#composer textarea").click()
+    mia.page.locator("#composer [role=textbox]").click()
     mia.page.keyboard.insert_text(ANSWER)
     pictures(mia, "desk")
-    mia.click("Send and resolve")
+    mia.pressed.add("Send and resolve")
+    mia.page.keyboard.press("Control+Shift+Enter")
     mia.send_now()
     assert 0 < len(mia.clicks) <= CLICKS_MAX
 

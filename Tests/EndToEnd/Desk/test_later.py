@@ -6,7 +6,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from cluster import until
-from stage import Screen
+from stage import Screen, paste
 
 ZONE = "Asia/Tokyo"
 
@@ -20,7 +20,8 @@ def test_a_scheduled_reply_comes_back_whole_into_the_composer(floor, outbox, bro
     def scheduled():
         return node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["scheduled_reply"]
 
-    eva.write("It has **left**. Paid with 4111 1111 1111 1111.")
+    field.press_sequentially("It has **left**. Paid with 4111 1111 1111 1111.")
+    paste(page, picture=True)
     page.locator("#composer input[type=file]").set_input_files({"name": "waybill.txt", "mimeType": "text/plain", "buffer": b"No. 7"})
     page.get_by_text("Cc/Bcc").click()
     page.locator("#field-bcc").fill("depot@firm.example")
@@ -49,6 +50,7 @@ def test_a_scheduled_reply_comes_back_whole_into_the_composer(floor, outbox, bro
     pictures(eva, "later-draft")
     card.get_by_role("button", name="Edit").click()
     expect(field).to_have_value(first["message"]["text"])
+    expect(page.locator("#composer [role=textbox] img")).to_have_js_property("naturalWidth", 1)
     expect(card).to_have_count(0)
     expect(page.locator("#composer .attach")).to_contain_text("waybill.txt")
     eva.see("no longer scheduled", "#notice")

@@ -21,7 +21,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     eva.see("The other one", "#title")
     page.keyboard.press("z")
     expect(field).to_have_value("Too hasty.")
-    expect(field).to_be_focused()
+    expect(page.get_by_role("textbox", name="Message")).to_be_focused()
     assert page.url.endswith(case) and floor.said(case) == []
 
     # A colleague replies during the countdown. The agent comes back to the text, with the reason.
@@ -99,7 +99,7 @@ def test_an_email_is_written_with_keys_and_saved_replies(node, floor, outbox, pi
     page.keyboard.press("Control+b")
     page.keyboard.type("Today")
     expect(field).to_have_value("1/2 Hello Ann! Restart it.**Today**")
-    expect(page.locator("#preview b")).to_have_text("Today")
+    expect(page.locator("#composer [role=textbox] b")).to_have_text("Today")
     page.get_by_text("Cc/Bcc").click()
     page.locator("#field-bcc").fill("lawyer@firm")
     eva.press("Send")

@@ -33,7 +33,7 @@ def replies(floor, case, count):
 
 
 def assert_accessible(page):
-    faults = Axe().run(page, context="main").response["violations"]
+    faults = Axe().run(page, context=".desk").response["violations"]
     assert not [(fault["id"], fault["nodes"][0]["html"]) for fault in faults if fault["impact"] in ("serious", "critical")]
 
 
@@ -53,6 +53,7 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     eva.write("Hello Kim!")
     until("the request is held", lambda: page.evaluate("true") and held)[0].continue_()
     expect(titles.first).to_have_text("Invoice charged twice")
+    expect(page.locator("#about #aids")).to_be_in_viewport(ratio=1)
 
     # An internal article can be read, and goes into a note only.
     page.locator("#read-goodwill").click()
@@ -69,7 +70,7 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     # One key inserts the text and its link, and replaces no selected text. Undo brings the record back too.
     field.select_text()
     keyboard.press("Alt+1")
-    written = f"Hello Kim!\n\nRefunds\n\n{REFUND}\n\nRead more: https://help.example.com/help/refund"
+    written = f"Hello Kim!\n\n## Refunds\n\n{REFUND}\n\nRead more: https://help.example.com/help/refund"
     expect(field).to_have_value(written)
     expect(panel).to_be_empty()
     eva.press("Send and keep open")
@@ -164,7 +165,7 @@ def test_a_chat_is_taken_over_with_a_summary_and_a_draft(node, floor, pictures):
         pictures(eva, "suggestions-draft")
         assert_accessible(page)
         keyboard.press("d")
-        expect(field).to_have_value("Hello Ann!\n\nWe refund it within 5 days, and add <b>999</b> crowns.")
+        expect(field).to_have_value("Hello Ann!\n\nWe refund it within 5 days, and add \\<b>999\\</b> crowns.")
         expect(panel).to_have_text(re.compile(r"^In no source, so check it: 999\s*$"))
         field.fill("")
 

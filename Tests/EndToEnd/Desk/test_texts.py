@@ -90,6 +90,7 @@ def test_typed_text_is_kept(floor, outbox):
     field.fill("Half an hour")
     eva.page.locator("[data-resolve]").click()
     eva.see("Send and resolve", "#notice")
+    eva.key("Escape")
     eva.page.get_by_text("Cc/Bcc").click()
     eva.page.keyboard.type("ben@kund.example")
     eva.page.reload()

@@ -36,6 +36,21 @@ def settle_after_loads(page):
         setattr(page, name, functools.partial(load, getattr(page, name)))
 
 
+PASTE = """([html, text, picture]) => {
+  const clipboardData = new DataTransfer();
+  for (const [type, data] of [["text/html", html], ["text/plain", text]]) if (data) clipboardData.setData(type, data);
+  if (picture) clipboardData.items.add(new File([Uint8Array.from(atob(picture), letter => letter.charCodeAt(0))], "image.png", { type: "image/png" }));
+  document.activeElement.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+}"""
+PIXEL = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=="
+
+
+def paste(page, html="", text="", picture=False):
+    """Pastes into the focused field. The picture is one pixel."""
+    page.evaluate(PASTE, [html, text, PIXEL if picture else ""])
+    settle(page)
+
+
 def box_of(part):
     """The place and size of an element. Playwright answers None if an update removes it while it is measured."""
     return until("the element is shown", part.bounding_box)
@@ -133,6 +148,9 @@ class Screen:
         self.page.locator("#composer textarea").fill(text)
 
     def press(self, name):
+        """Presses a button of the composer. The other ways to send are in a menu."""
+        if name.startswith("Send and"):
+            self.page.locator("#ways .send > details > summary").click()
         self.page.locator("#composer").get_by_role("button", name=name, exact=True).click()
 
     def send(self, name="Send"):
