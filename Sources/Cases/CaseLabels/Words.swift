@@ -18,11 +18,6 @@ extension Language {
         }
     }
 
-    /// The words for the satisfaction ratings from 1 to 5.
-    package var ratingWords: [String] {
-        [self("Very bad"), self("Bad"), self("Okay"), self("Good"), self("Very good")]
-    }
-
     package func word(for role: Role?) -> String {
         switch role {
         case .requester: self("Requester")

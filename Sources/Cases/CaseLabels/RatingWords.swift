@@ -1,0 +1,8 @@
+import Translations
+
+extension Language {
+    /// The words for the satisfaction ratings from 1 to 5, in emails, chats and customers' pages.
+    package var ratingWords: [String] {
+        [self("Very bad"), self("Bad"), self("Okay"), self("Good"), self("Very good")]
+    }
+}
