@@ -115,7 +115,7 @@ def pages(page, node, *starts):
         address = urllib.parse.urlsplit(waiting.popleft())
         kind = re.sub(r"/desk/[^/]+/|;.*|(?<=/merge)/\w+", "", address.path), *sorted(urllib.parse.parse_qs(address.query).keys() - {"back"})
         # The choices of the search, the reports and a new view combine freely, and all lead to the same page.
-        kind = kind[:1] if address.path in ("/find", "/reports", "/views/new") else kind
+        kind = kind[:1] if address.path in ("/find", "/reports", "/reports/cases", "/views/new") else kind
         if kind in seen or NO_PAGE.search(address.path):
             continue
         seen.add(kind)

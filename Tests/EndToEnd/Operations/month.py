@@ -39,8 +39,9 @@ NEXT = {
     "open": ANY_TIME | {"resolve": 50, "reply": 12, "ask": 8, "park": 4, "move": 3, "hand_over": 3, "reassign": 1, "close": 3, "later": 5, "escalate": 1},
     "parked": ANY_TIME | {"resume": 20, "resolve": 10},
     "pending": ANY_TIME | {"write": 30, "resolve": 20, "silence": 10, "close": 4, "give_up": 2, "reply": 3},
-    "resolved": {"agree": 35, "silence": 30, "reject": 8, "thank": 10, "write": 6, "reopen": 3, "tag": 3, "untag": 2, "merge": 2, "reply": 2},
-    "closed": {"rate": 40, "leave": 45, "thank": 6, "write": 3, "delete": 2},
+    "resolved": {"agree": 35, "silence": 30, "reject": 8, "thank": 10, "write": 6, "reopen": 3, "tag": 3, "untag": 2, "merge": 2, "reply": 2,
+                 "rate": 15, "review": 5},
+    "closed": {"rate": 40, "review": 8, "leave": 45, "thank": 6, "write": 3, "delete": 2},
     "archived": {"rate": 20, "leave": 70, "thank": 5, "write": 3},
     "deleted": {"restore": 10, "leave": 10},
 }
@@ -62,6 +63,7 @@ class Month:
         self.channel = grpc.insecure_channel(cluster.address(1), [("grpc.enable_http_proxy", 0)])
         self.services = {name: (protocol(f"v1.{name}_pb2"), getattr(protocol(f"v1.{name}_pb2_grpc"), f"{name.title()}Stub")(self.channel))
                          for name in ("cases", "cluster", "directory", "intake")}
+        self.reports = protocol("v1.reports_pb2")
         self.statuses = protocol("v1.model_pb2").CaseStatus
         self.furnish(relay)
 
@@ -94,6 +96,17 @@ class Month:
         messages, stub = self.services[service]
         request = getattr(messages, f"{method}Request")(**fields)
         return getattr(stub, method)(request, metadata=[("authorization", f"Bearer {self.tokens[who]}")], timeout=PATIENCE_SECONDS)
+
+    def list(self, count, **fields):
+        """Reads all pages of the list behind a count. Returns the cases' ids and the list's own total."""
+        request = self.reports.ReportCasesRequest(count=f"REPORT_COUNT_{count.upper().replace('-', '_')}", page_size=200, **fields)
+        ids = []
+        while True:
+            page = self.services["cases"][1].ReportCases(request, metadata=[("authorization", f"Bearer {self.tokens['sam']}")], timeout=PATIENCE_SECONDS)
+            ids += [line.case_id for line in page.cases]
+            if not page.next_page_token:
+                return ids, page.total
+            request.page_token = page.next_page_token
 
     def run(self, cases):
         for _ in range(cases):
@@ -155,7 +168,8 @@ class Story:
 
     def choices(self):
         weights, case = NEXT[self.read()], self.case
-        possible = {"tag": len(case.tags) < len(TAGS), "untag": case.tags, "ring": case.HasField("call"), "rate": not case.HasField("survey")}
+        possible = {"tag": len(case.tags) < len(TAGS), "untag": case.tags, "ring": case.HasField("call"),
+                    "rate": not case.HasField("survey") or not case.closed_at}
         if case.requester.phone:  # A caller has neither an address nor a page.
             possible |= dict.fromkeys(("write", "thank", "agree", "reject", "give_up", "rate", "reply", "ask", "later"), False)
         # The trash is erased after 30 days, and an export has no erased cases.
@@ -265,6 +279,9 @@ class Story:
 
     def rate(self):
         self.do(self.customer, submit_survey={"rating": self.random.choices((1, 2, 3, 4, 5), (1, 1, 2, 3, 4))[0]})
+
+    def review(self):
+        self.do("sam", review={"mark": self.random.randint(1, 5), "remarks": "Kind."})
 
     def reply(self):
         self.do(comment={"text": "We are looking into it."}, keep_open=self.random.random() < 0.3)

@@ -1,14 +1,15 @@
-"""After a simulated month, every metric of `casectl stats` equals a count from `casectl export`."""
+"""After a simulated month, every metric of `casectl stats` equals a count from `casectl export`, and each count opens exactly its cases."""
 import calendar
 import collections
 import concurrent.futures
 import datetime
+import itertools
 
 import pytest
 from month import DAYS, END, NEXT, ORIGINS, START, TARGETS, TEAMS, ZONE, Month
 
 from cluster import until
-from recount import SUMS, Recount, differences, differences_by_day
+from recount import LISTS, SUMS, Recount, differences, differences_by_day
 
 FIRST, LAST = str(START.date()), str(END.date())
 MONTH, WEEK = ("--from", FIRST, "--to", LAST), ("--from", "2026-10-19", "--to", "2026-10-25")
@@ -61,9 +62,12 @@ def derived(row):
         return row[part] * factor / row[whole] if row[whole] else None
 
     times = {f"{name}_{kind}_seconds": row[f"{key}_{kind}_ms"] / 1_000 if row[number] else None for kind in ("average", "median", "p90")
-             for name, key, number in (("first_response", "first_answer", "first_answers"), ("resolution", "solution", "resolved"))}
+             for name, key, number in (("first_response", "first_answer", "first_answers"), ("resolution", "solution", "resolved"),
+                                       ("first_response_business", "first_answer_business", "first_answers"),
+                                       ("resolution_business", "solution_business", "resolved"))}
     return times | {"first_contact_resolution_percent": share("solved_at_once", "resolved"), "sla_met_percent": share("in_time", "promised"),
                     "csat_percent": share("satisfied", "surveys"), "average_rating": share("ratings", "surveys", 1),
+                    "average_review": share("review_ratings", "reviews", 1), "sla_missed": row["promised"] - row["in_time"],
                     "unassigned": row["waiting"], "backlog": row["waiting"] + row["open"] + row["pending"]}
 
 
@@ -77,13 +81,49 @@ def check_busiest_hours(count, rows):
             yield f"busiest hours: {created[weekday, row['hour']]} cases in {weekdays[weekday]} days by the export, but {row}"
 
 
+def cells(count, period, by, filters, rows):
+    """Each row of a report with its start, its end, its filters, and the fields of a request that select it."""
+    whole = count.midnight(period[1]), count.midnight(period[3], 1)
+    spans = intervals(count, period, by).values() if by not in (None, *DIMENSIONS) else [whole] * len(rows)
+    for row, (start, end) in zip(rows, spans, strict=True):
+        first, last = (datetime.datetime.fromtimestamp(at / 1_000, ZONE) for at in (start, end - 1))
+        narrow = filters | ({by: row[by]} if by in DIMENSIONS else {})
+        report = {name: f"CHANNEL_{value.upper()}" if name == "channel" else value for name, value in narrow.items()}
+        fields = {"report": report | {"first_day": str(first.date()), "last_day": str(last.date())}, "without_agent": narrow.get("agent") == ""}
+        yield row, start, end, narrow, fields | ({"hour": first.hour, "occurrence": first.fold + 1} if by == "hour" else {})
+
+
+def check_lists(month, count, report, rows):
+    """Yields a fault for each count of each row. It is empty if the list is as long as the count, and has the export's cases."""
+    for row, start, end, filters, fields in cells(count, *report, rows):
+        for name, expected in count.lists(start, end, **filters).items():
+            # Most of a month's hours are empty. The longer rows show that a count of 0 has an empty list.
+            if "hour" in fields and not expected and not LISTS[name](row):
+                continue
+            ids, total = month.list(name, **fields)
+            is_right = len(ids) == total == LISTS[name](row) and collections.Counter(ids) == expected
+            yield "" if is_right else f"{name} {fields}: counts {LISTS[name](row)}, says {total}, lists {sorted(ids)}, not {expected}"
+
+
+def check_lists_of_hours(month, count):
+    created = count.busiest_hours(count.midnight(FIRST), count.midnight(LAST, 1))
+    for weekday, hour in itertools.product(range(7), range(24)):
+        ids, total = month.list("created", report={"first_day": FIRST, "last_day": LAST}, weekday=weekday + 1, hour=hour)
+        yield "" if len(ids) == total == created[weekday, hour] else f"day {weekday}, hour {hour}: {ids} are not {created[weekday, hour]}"
+
+
 def read(month):
-    """The export and the reports, or None if a timer has changed the statistics meanwhile."""
+    """The export, the reports and the faults of their lists, or None if a timer has changed the statistics meanwhile."""
     before = month.ctl("stats", *DAILY)
     commands = [("export",), ("stats", *MONTH, "--busiest-hours"), *(("stats", *words(*report)) for report in REPORTS)]
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         outputs = list(pool.map(lambda command: month.ctl(*command, who="sam"), commands))
-    return month.ctl("stats", *DAILY) == before and (before, *outputs)
+    export, busiest, *reports = outputs
+    count = Recount(export, ZONE, TARGETS, TEAMS)
+    lists = [*check_lists_of_hours(month, count)]
+    for report, rows in zip(REPORTS, reports, strict=True):
+        lists += check_lists(month, count, report, rows)
+    return month.ctl("stats", *DAILY) == before and (count, lists, before, *outputs)
 
 
 @pytest.mark.release(job="reports")
@@ -93,13 +133,14 @@ def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, 
     cluster.call_seconds = 300
     month = Month(cluster, relay, protocol)
     month.run(cases)
-    daily, export, busiest, *reports = until("the timers have caught up", lambda: read(month), 600)
-    count = Recount(export, ZONE, TARGETS, TEAMS)
+    count, lists, daily, export, busiest, *reports = until("the timers have caught up", lambda: read(month), 1_800)
     wrong = [*differences_by_day(count, daily), *check_busiest_hours(count, busiest)]
     for report, rows in zip(REPORTS, reports, strict=True):
         wrong += check(count, *report, rows)
+    wrong += filter(None, lists)
     total = count.rows(count.midnight(FIRST), count.midnight(LAST, 1))[()]
-    print(f"{len(count.lives)} cases, {len(export) - len(count.lives)} entries, {sum(map(len, [daily, busiest, *reports]))} rows, {len(wrong)} differences")
+    print(f"{len(count.lives)} cases, {len(export) - len(count.lives)} entries, {sum(map(len, [daily, busiest, *reports]))} rows, "
+          f"{len(lists)} lists, {len(wrong)} differences")
     print(total, f"events: {month.done}", f"refused: {month.refused}", sep="\n")
     assert not wrong, "\n".join(wrong[:40])
 

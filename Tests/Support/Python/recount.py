@@ -9,14 +9,24 @@ import itertools
 # A queue's SLA targets in milliseconds, and its business hours from Monday to Friday. Without hours it is always open.
 Targets = collections.namedtuple("Targets", "first_answer next_answer solution opens closes", defaults=(None,) * 5)
 # Numbers that a case adds at one time and place.
-Fact = collections.namedtuple("Fact", "at queue team agent channel tags numbers")
+Fact = collections.namedtuple("Fact", "case at queue team agent channel tags numbers")
 
 PEOPLE = {"agent", "supervisor"}
 BACKLOG = {"new": "waiting", "escalated": "waiting", "assigned": "open", "open": "open", "parked": "pending", "pending": "pending"}
 LIVE = set(BACKLOG)
 WORK = {"comment", "request-info", "park", "wait-for-external", "propose-solution"}
 WORKED_ON = LIVE - {"parked", "pending"}
-SUMS = ("created", "resolved", "solved_at_once", "resolved_by_ai", "reopened", "closed", "surveys", "ratings", "satisfied", "thanks", "promised", "in_time")
+SUMS = ("created", "resolved", "solved_at_once", "resolved_by_ai", "reopened", "closed", "surveys", "ratings", "satisfied", "thanks", "promised", "in_time",
+        "replies", "missed_calls", "reviews", "review_ratings")
+TIMES = ("first_answer", "solution", "first_answer_business", "solution_business")
+# The number of lines that a fact, or a row of statistics, gives each list of `casectl stats --cases`.
+LISTS = {name.replace("_", "-"): lambda numbers, name=name: numbers.get(name, 0) for name in (
+    "created", "resolved", "closed", "reopened", "resolved_by_ai", "satisfied", "replies", "missed_calls", "reviews", "open", "pending")} | {
+    "first-contact": lambda numbers: numbers.get("solved_at_once", 0), "first-responses": lambda numbers: numbers.get("first_answers", 0),
+    "no-reply-needed": lambda numbers: numbers.get("thanks", 0), "sla-targets": lambda numbers: numbers.get("promised", 0),
+    "sla-met": lambda numbers: numbers.get("in_time", 0), "sla-missed": lambda numbers: numbers.get("promised", 0) - numbers.get("in_time", 0),
+    "ratings": lambda numbers: numbers.get("surveys", 0), "dissatisfied": lambda numbers: numbers.get("surveys", 0) - numbers.get("satisfied", 0),
+    "unassigned": lambda numbers: numbers.get("waiting", 0), "backlog": lambda numbers: sum(numbers.get(name, 0) for name in set(BACKLOG.values()))}
 PERCENTILE_ERROR = 0.032
 
 
@@ -28,15 +38,30 @@ def detail(entry, name):
     return next((pair["value"] for pair in entry["interaction"] if pair["name"] == name), None)
 
 
+def openings(targets, zone, start):
+    """The stretches of business time from an instant on, without end."""
+    first = datetime.datetime.fromtimestamp(start / 1_000, zone).date()
+    for day in (first + datetime.timedelta(number) for number in itertools.count()):
+        opens, closes = (round(datetime.datetime.combine(day, datetime.time(hour), zone).timestamp() * 1_000) for hour in (targets.opens, targets.closes))
+        if day.weekday() < 5 and closes > start:
+            yield max(start, opens), closes
+
+
 def open_ms(targets, zone, start, end):
     """The business time between two instants."""
     if targets.opens is None:
         return end - start
-    first, last = (datetime.datetime.fromtimestamp(at / 1_000, zone).date() for at in (start, end))
-    days = (first + datetime.timedelta(number) for number in range((last - first).days + 1))
-    spans = ([datetime.datetime.combine(day, datetime.time(hour), zone).timestamp() * 1_000 for hour in (targets.opens, targets.closes)]
-             for day in days if day.weekday() < 5)
-    return sum(max(0, min(end, closes) - max(start, opens)) for opens, closes in spans)
+    return sum(min(end, closes) - opens for opens, closes in itertools.takewhile(lambda span: span[0] < end, openings(targets, zone, start)))
+
+
+def deadline(targets, zone, start, ms):
+    """The instant at which this much business time has passed."""
+    if targets.opens is None:
+        return start + ms
+    for opens, closes in openings(targets, zone, start):
+        if ms <= closes - opens:
+            return opens + ms
+        ms -= closes - opens
 
 
 class Life:
@@ -53,9 +78,13 @@ class Life:
         self.conversed = self.needed_more = self.may_be_thanks = self.only_thanks = self.has_call = self.is_merged = False
         self.waits_since, self.worked_since, self.worked = None, None, 0
         self.last_message_at, self.ends_with_reply = self.created, False
+        self.replies, self.missed, self.missed_ids, self.due = [], [], set(), {}
 
     def fact(self, agent, **numbers):
-        return Fact(self.at, self.queue, self.team, agent, self.case["channel"], self.case["tags"], numbers)
+        return Fact(self.case["id"], self.at, self.queue, self.team, agent, self.case["channel"], self.case["tags"], numbers)
+
+    def times(self, name):
+        return {name: self.at - self.created, f"{name}_business": self.business_ms(self.created)}
 
     def step(self, entries):
         self.at, self.actor, self.role = instant(entries[0]["at"]), entries[0]["actor"], entries[0]["role"]
@@ -83,7 +112,7 @@ class Life:
         target = "next_answer" if self.answers else "first_answer"
         author = self.listen(entries)
         if author is not None:
-            self.facts.setdefault("first answer", self.fact(author, first_answer=self.at - self.created))
+            self.facts.setdefault("first answer", self.fact(author, first_answers=1, **self.times("first_answer")))
             self.judge(target, author, in_time["answer"])
         self.follow(fields, author is not None)
         self.end(fields, in_time["solution"], author is not None)
@@ -104,6 +133,7 @@ class Life:
             channel = detail(entry, "channel")
             if call := entry.get("call"):
                 self.has_call = True
+                self.note_miss(call)
                 if not call["is_outbound"] and call["id"] not in self.calls:
                     self.needed_more |= bool(self.calls) and not self.answers
                     self.calls.add(call["id"])
@@ -114,12 +144,19 @@ class Life:
             elif entry["kind"] == "comment" and self.role in PEOPLE:
                 self.needed_more |= self.answers > 0 and not is_chat
                 author = self.actor
+                self.replies.append(self.fact(author, replies=1)._replace(tags=[]))
             elif entry["kind"] == "comment" and self.role == "requester" and self.action not in ("accept-solution", "reject-solution"):
                 self.needed_more |= channel == "email" if is_chat else not self.answers
             elif entry["kind"] == "interaction" and self.role in PEOPLE and channel in ("call", "chat"):
                 self.conversed = True
         self.answers += author is not None
         return author
+
+    def note_miss(self, call):
+        is_missed = call["state"] == "missed" and not call["is_outbound"]
+        if is_missed != (call["id"] in self.missed_ids):
+            self.missed_ids ^= {call["id"]}
+            self.missed = [*self.missed, self.fact("", missed_calls=1)] if is_missed else self.missed[:-1]
 
     def follow(self, fields, is_answer):
         """Notes whatever speaks against a first-contact resolution, and withdraws a resolution."""
@@ -155,7 +192,7 @@ class Life:
         elif (self.before in LIVE and "resolution" not in self.facts and self.action != "merge" and not self.only_thanks
               and (self.status == "resolved" or self.status == "closed" and had_contact)):
             at_once = had_contact and not self.needed_more and not self.transfers and len(self.workers) < 2
-            self.facts["resolution"] = self.fact(self.owner, resolved=1, solution=self.at - self.created, solved_at_once=int(at_once))
+            self.facts["resolution"] = self.fact(self.owner, resolved=1, solved_at_once=int(at_once), **self.times("solution"))
             self.judge("solution", self.owner, in_time)
         if self.status not in LIVE:
             self.may_be_thanks = False
@@ -163,12 +200,16 @@ class Life:
             self.facts["closing"] = self.fact(self.owner, closed=1)
         if "rating" in fields:
             rating = int(fields["rating"]["to"])
-            self.facts["rating"] = self.fact(self.owner, surveys=1, ratings=rating, satisfied=int(rating >= 4))
+            if "rating" not in self.facts or self.facts["rating"].numbers["ratings"] != rating:
+                self.facts["rating"] = self.fact(self.owner, surveys=1, ratings=rating, satisfied=int(rating >= 4))
+        if "mark" in fields:
+            self.facts["review"] = self.fact(self.owner, reviews=1, review_ratings=int(fields["mark"]["to"]))
 
     def judge(self, target, agent, in_time):
         """A miss replaces a success, and stays. `in_time` is None if no deadline ran."""
         if in_time is not None and (target not in self.facts or self.facts[target].numbers["in_time"] and not in_time):
-            self.facts[target] = self.fact(agent, promised=1, in_time=int(in_time))
+            due = self.at if in_time else self.due.get("solution" if target == "solution" else "answer", self.at)
+            self.facts[target] = self.fact(agent, promised=1, in_time=int(in_time))._replace(at=max(self.created, min(due, self.at)))
 
     def business_ms(self, since):
         return open_ms(self.centre.targets[self.queue], self.centre.zone, since, self.at)
@@ -178,6 +219,8 @@ class Life:
         targets = self.centre.targets[self.queue]
         answer = targets.next_answer if self.answers else targets.first_answer
         worked = self.worked + (self.business_ms(self.worked_since) if self.worked_since else 0)
+        clocks = {"answer": (self.waits_since, answer), "solution": (self.worked_since, targets.solution and max(0, targets.solution - self.worked))}
+        self.due = {goal: deadline(targets, self.centre.zone, since, ms) for goal, (since, ms) in clocks.items() if since and ms is not None}
         return {"answer": self.business_ms(self.waits_since) <= answer if answer and self.waits_since else None,
                 "solution": worked <= targets.solution if targets.solution else None}
 
@@ -198,7 +241,7 @@ class Life:
             self.last_message_at = self.at
         if self.status in WORKED_ON:
             self.worked_since = self.worked_since or self.at
-        elif self.worked_since:
+        elif self.worked_since and self.status != "deleted":
             self.worked, self.worked_since = self.worked + self.business_ms(self.worked_since), None
 
     def has_answered(self, source):
@@ -210,7 +253,10 @@ class Life:
 
     def counted(self):
         """The facts that count, without the backlog."""
-        return [fact for name, fact in self.facts.items() if self.counts() and (name == "thanks" or not self.only_thanks)]
+        if self.case["is_sample"] or self.case["spam"] and not self.answers:
+            return []
+        kept = {"review"} if self.is_merged else {"review", "thanks"} if self.only_thanks else self.facts
+        return [fact for name, fact in self.facts.items() if name in kept] + self.replies + self.missed
 
     def backlog_under_tags(self):
         if not self.counts() or self.only_thanks or not self.last_live:
@@ -247,17 +293,29 @@ class Recount:
         day = datetime.date.fromisoformat(day) + datetime.timedelta(days_later)
         return round(datetime.datetime.combine(day, datetime.time(), self.zone).timestamp() * 1_000)
 
-    def rows(self, start, end, by=(), **filters):
-        """The numbers from one instant until before another, for each combination of the dimensions `by`."""
-        found = collections.defaultdict(lambda: collections.defaultdict(list))
+    def select(self, start, end, by, filters):
+        """The facts from one instant until before another, and the backlog's moves until then, each with its values of the dimensions `by`."""
         moves = self.moves_under_tags if "tag" in (*by, *filters) else self.moves
         for fact in [fact for fact in self.facts if start <= fact.at < end] + [fact for fact in moves if fact.at < end]:
             for tag in fact.tags if "tag" in (*by, *filters) else [None]:
                 place = fact._asdict() | {"tag": tag}
                 if all(place[name] == value for name, value in filters.items()):
-                    for name, value in fact.numbers.items():
-                        found[tuple(place[name] for name in by)][name].append(value)
+                    yield tuple(place[name] for name in by), fact
+
+    def rows(self, start, end, by=(), **filters):
+        """The numbers from one instant until before another, for each combination of the dimensions `by`."""
+        found = collections.defaultdict(lambda: collections.defaultdict(list))
+        for key, fact in self.select(start, end, by, filters):
+            for name, value in fact.numbers.items():
+                found[key][name].append(value)
         return {key: summary(values) for key, values in found.items()}
+
+    def lists(self, start, end, **filters):
+        """The number of lines of each case, in each of `LISTS`."""
+        numbers = collections.defaultdict(collections.Counter)
+        for _, fact in self.select(start, end, (), filters):
+            numbers[fact.case].update(fact.numbers)
+        return {name: {case: lines for case, sums in numbers.items() if (lines := length(sums))} for name, length in LISTS.items()}
 
     def busiest_hours(self, start, end):
         """The new cases by weekday (0 is Monday) and hour."""
@@ -267,8 +325,8 @@ class Recount:
 
 def summary(values):
     """A row with the keys of `casectl stats -o json`."""
-    row = {name: sum(values[name]) for name in (*SUMS, "waiting", "open", "pending")} | {"first_answers": len(values["first_answer"])}
-    for name in ("first_answer", "solution"):
+    row = {name: sum(values[name]) for name in (*SUMS, "first_answers", "waiting", "open", "pending")}
+    for name in TIMES:
         row[f"{name}_average_ms"] = sum(values[name]) // max(1, len(values[name]))
         row[f"{name}_median_ms"], row[f"{name}_p90_ms"] = percentile(values[name], 50), percentile(values[name], 90)
     return row
