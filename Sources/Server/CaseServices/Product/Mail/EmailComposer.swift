@@ -21,7 +21,7 @@ struct EmailComposer {
     /// The URL of the case's page (`…/case#…`). Empty if the recipient gets none.
     var link = ""
     /// The desk's address, from which the logo loads. Empty if it is not known.
-    var site: String
+    var logoSite: String
     /// The time from which the days for reopening a resolved case count.
     let now: Timestamp
 
@@ -31,7 +31,7 @@ struct EmailComposer {
     init(_ message: OutboundMessage, _ state: SystemState, now: Timestamp) {
         (self.message, self.state, self.settings, self.now) = (message, state, state.settings, now)
         sender = state.mailSender(for: message.record.queue, writtenTo: message.writtenTo)
-        site = state.settings.deskAddress
+        logoSite = state.settings.deskAddress
         let authors = message.isAutomatic ? "" : state.principal(message.by)?.signature ?? ""
         let queues = state.queue(message.record.queue)?.signature ?? ""
         ownSignature = authors.isEmpty ? queues : authors
@@ -82,7 +82,7 @@ struct EmailComposer {
             languageCode: t.code,
             words + actions + quotes.map { .quote($0) }
         )
-        layout.look = EmailLayout.Look(settings, logo: state.logo, at: site)
+        layout.look = EmailLayout.Look(settings, logo: state.logo, at: logoSite)
         layout.isPersonal = !message.isAutomatic && !message.isByAI
         // The tag stays out of the subject, because Gmail begins a new conversation when the
         // subject changes.

@@ -51,7 +51,7 @@ struct EmailPreviews: Sendable {
         let isMailed = !message.mail.externalKey.isEmpty
         let site =
             settings.deskAddress.isEmpty && !isMailed ? Self.exampleSite : settings.deskAddress
-        composer.site = site
+        composer.logoSite = site
         let hasAccess = SealedToken.caseLink(to: message.record, from: .zero) != nil
         if !site.isEmpty, message.isForCustomer, hasAccess {
             composer.link = "\(site)/case#preview"
