@@ -354,8 +354,9 @@ def test_a_chat_follows_its_person_and_nobody_else(node, browser, shop, sam):
     # Ann ends her chat on the laptop, and so on the phone.
     other_tab.page.close()
     ann.open(f"{shop.address}/?identity={jwt(key)}")
+    expect(ann.settle().box).to_be_focused()
     phone.button.click()
-    ann.frame.locator("#end").click()
+    ann.frame.locator("#end").press("Enter")
     check_accessibility(inner(ann))
     ann.frame.locator("#ending").get_by_role("button", name="End chat").click()
     for device in ann, phone:
