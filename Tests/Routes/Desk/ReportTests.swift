@@ -13,6 +13,8 @@ import Testing
             try await sam.wait(for: "No first response · Unassigned", in: ".overdue")
             check(try sam.named("Overdue: 1", "a")["href"], is: "/desk/due")
             _ = try sam.named("SLA met: –", "a")
+            try await sam.wait(for: "1", in: "#unassigned a.tally")
+            check(try sam.named("In progress: 0", "a")["href"], is: "/desk/in-progress")
 
             try await sam.click("Reports")
             try await sam.click("Last week")

@@ -48,7 +48,7 @@ extension ReportCount {
         case .ratings: t("Satisfaction ratings")
         case .satisfied: t("Good ratings")
         case .dissatisfied: t("Other ratings")
-        case .replies: t("Replies")
+        case .replies: t("Replies", context: "sent")
         case .missedCalls: t("Missed calls")
         case .reviews: t("Reviews")
         case .unassigned: t("Unassigned")

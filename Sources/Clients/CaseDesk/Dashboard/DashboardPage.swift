@@ -88,11 +88,13 @@ struct DashboardPage {
             overdue.count, due.count { $0.slaTargetMs ?? .max < nowMs + 3_600_000 }
         )
         let soon = t("\(text(withSoon - count, upTo: withSoon)) due within an hour")
+        let past: HTML = "\(t("Past an SLA target"))"
+        let list = path(to: DeskView(.due))
         return Figure(
             title: t("Overdue"),
             value: text(count, upTo: count),
-            note: "\(withSoon > count ? soon : t("Past an SLA target"))",
-            link: path(to: DeskView(.due)),
+            note: withSoon > count ? Figure.number(soon, link: list) : past,
+            link: list,
             isBad: count > 0
         )
     }
@@ -174,7 +176,7 @@ struct DashboardPage {
             let reason = obstacles.count == 1 ? why(obstacles.first ?? nil) : ""
             return t("Unassigned", context: "case") + (reason.isEmpty ? "" : ": \(reason)")
         }
-        let name = t.staffName(record.ownerName)
+        let name = t.staffName(record.ownerName.isEmpty ? record.owner : record.ownerName)
         guard let agent = board.agents.first(where: { $0.name == record.owner }) else {
             return name
         }

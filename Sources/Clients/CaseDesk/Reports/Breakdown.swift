@@ -65,20 +65,31 @@ struct Breakdown: Component {
 
     private func isShown(_ metric: Metric) -> Bool {
         let isOfAgents = address.by == .agent || address.filters[.agent] != nil
-        let isUsed = groups.contains { $0[metric.list] > 0 }
         switch metric {
         case .created: return !isOfAgents
-        case .missedCalls: return !isOfAgents && isUsed
+        case .missedCalls: return !isOfAgents && groups.contains { $0.missedCalls > 0 }
         case .replies: return address.by != .tag && address.filters[.tag] == nil
-        case .review: return isOfAgents || isUsed
+        case .review: return isOfAgents
         default: return true
         }
+    }
+
+    /// Returns a time's counterpart in business hours, unless the two are the same in all groups.
+    private func business(of metric: Metric) -> Metric? {
+        guard let business = metric.inBusinessHours else { return nil }
+        return groups.contains { business.value(in: $0) != metric.value(in: $0) } ? business : nil
+    }
+
+    private func columnTitle(_ metric: Metric) -> String {
+        if metric == .pending { return t("Pending or parked") }
+        guard business(of: metric) != nil else { return metric.title(t) }
+        return t("\(metric.title(t)) (business hours)")
     }
 
     private var table: Table {
         let rows = Metric.resolutionAverage.ranking(groups).prefix(Self.rowsMax)
         let metrics = Self.metrics.filter(isShown)
-        let titles = metrics.map { $0 == .pending ? t("Pending or parked") : $0.title(t) }
+        let titles = metrics.map(columnTitle)
         let columns = metrics.map { cells($0, Array(rows)) }
         return Table(
             label: heading(address.by),
@@ -102,15 +113,14 @@ struct Breakdown: Component {
 
     /// A time has a bar, and the longest one a word too. Its part in business hours stands below it.
     private func cells(_ metric: Metric, _ rows: [Statistics]) -> [HTML] {
-        guard let business = metric.inBusinessHours else { return rows.map { number(metric, $0) } }
+        guard metric.unit == .seconds else { return rows.map { number(metric, $0) } }
         let (longest, slowest) = (rows.compactMap(metric.value).max() ?? 0, slowest(in: metric))
-        let differs = rows.contains { business.value(in: $0) != metric.value(in: $0) }
+        let inHours = business(of: metric)
         return rows.map { row -> HTML in
             guard let value = metric.value(in: row) else { return "\(MetricUnit.unmeasured)" }
             let mark: HTML? =
                 row == slowest ? #"<small class="late">\#(t("Slowest"))</small>"# : nil
-            let text = t("\(business.text(in: row, t)) in business hours")
-            let below: HTML? = differs ? "<small>\(text)</small>" : nil
+            let below = inHours.map { "<small>(\($0.text(in: row, t)))</small>" as HTML }
             return """
                 <span class="row"><progress class="\(mark == nil ? "" : "full")" max="\(max(1, Int(longest)))" \
                 value="\(Int(value))" aria-hidden="true"></progress>\(number(metric, row))\(mark)</span>\(below)

@@ -126,6 +126,15 @@ import Testing
         #expect(try lines(query, fixture).map(\.id) == [id])
     }
 
+    /// Three years have over 100,000 quarters.
+    @Test func threeYearsAreReadFromFewSums() {
+        let start = Self.quarter(noon) + 3
+        let quarters = start..<(start + 1_096 * StatisticsLevel.day)
+        let pieces = StatisticsLevel.cover(quarters, [], summedUntil: quarters.upperBound + 500)
+        let rows = pieces.map { Int64($0.quarters.count) / $0.level.span }
+        #expect(rows.reduce(0, +) < 150)
+    }
+
     private static func quarter(_ time: Timestamp) -> Int64 {
         time.rawValue / StatisticsKey.quarterMilliseconds
     }
