@@ -165,7 +165,7 @@ struct MailboxForm {
             action: data.url("/mailboxes/connect"),
             key: data.key,
             submit: isPassword ? t("Connect") : t("Sign in"),
-            attributes: isPassword ? "data-plain data-keeps-passwords" : "data-plain",
+            attributes: "data-plain",
             "\(Frame.hidden("form", kind.id))\(fields)"
         )
         return SettingsPage(
