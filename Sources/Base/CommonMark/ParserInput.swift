@@ -210,7 +210,9 @@ struct ParserInput {
     /// `4111********1111` and `__init__`.
     private func isText(_ run: ArraySlice<UInt8>, _ before: UInt8, _ after: UInt8) -> Bool {
         let isInWord = before.isLetterOrDigit && after.isLetterOrDigit
-        if run.first == 95 { return isInWord || isMessage && run.count > 1 }
+        // The editor writes a rule as `___`.
+        let isRule = run.count == 3 && before == 32 && after == 32
+        if run.first == 95 { return isInWord || isMessage && run.count > 1 && !isRule }
         guard isMessage, run.first == 42 else { return false }
         return run.count > 3 || run.count == 1 && (isInWord || before == "/" || after == "/")
     }
