@@ -119,7 +119,8 @@ package struct EmailLayout: Sendable {
         <meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">\
         <meta name="color-scheme" content="light dark"><style>:root{color-scheme:light dark}\
         img{max-width:100%;height:auto}ul,ol{margin:4px 0}\
-        @media(prefers-color-scheme:dark){.soft{color:#b3afa7!important}}</style>
+        @media(prefers-color-scheme:dark){.soft{color:#b3afa7!important}\
+        .second{background:#3a3d44!important;border-color:#3a3d44!important;color:#fff!important}}</style>
         """
     private static let column = """
         max-width:600px;padding:16px;overflow-wrap:anywhere;font-size:16px;\
@@ -222,7 +223,7 @@ package struct EmailLayout: Sendable {
     /// The faces are characters, so they show where pictures are blocked. Only a table keeps them in
     /// one row in Outlook.
     private static func html(ofRating choices: [Button]) -> String {
-        let cells = zip(["😠", "🙁", "😐", "🙂", "😀"], choices).map { face, choice -> String in
+        let cells = zip(["😠", "😞", "😐", "😊", "😀"], choices).map { face, choice -> String in
             """
             <td width="20%" align="center" valign="top"><a href="\(lines(choice.url))" \
             style="display:block;color:inherit;font-size:13px;line-height:1.25;text-decoration:none">\
@@ -255,8 +256,9 @@ package struct EmailLayout: Sendable {
     /// Borders give a button its size, because Outlook ignores the padding of a link.
     private func html(of button: Button, isPrimary: Bool) -> String {
         let (ground, ink) = isPrimary ? (look.color, look.ink) : ("#e3e7ee", "#1f1e1c")
+        let kind = isPrimary ? "" : #" class="second""#
         return """
-            <a href="\(HTMLEscape.escaped(button.url.utf8))" style="display:inline-block;\
+            <a href="\(HTMLEscape.escaped(button.url.utf8))"\(kind) style="display:inline-block;\
             margin:0 4px 8px 0;border:solid \(ground);border-width:10px 18px;border-radius:6px;\
             background:\(ground);box-shadow:0 0 0 1px #88888844;color:\(ink);font-weight:600;\
             text-decoration:none">\
