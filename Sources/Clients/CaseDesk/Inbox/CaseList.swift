@@ -142,7 +142,7 @@ struct CaseList: Component {
         (agent.id, reason.id) = ("all-agent", "all-reason")
         return """
             <div class="chosen"><details class="move"\(form.isValid ? "" : " open")><summary data-command>\(t("Reassign all"))</summary>\
-            <form method="post" action="/relieve/\(DeskView.encoded(name))">\(agent)\(reason)\
+            <form method="post" action="/relieve/\(DeskView.encoded(name))" data-live>\(agent)\(reason)\
             <button class="primary">\(t("Reassign all"))</button></form></details></div>
             """
     }
