@@ -35,6 +35,7 @@ const typed = [box, find("#address"), find("#name")], language = new URLSearchPa
 let chat, user, identity, wasOpen, isLeaving;
 
 function leave(values, lang) {
+  if (isLeaving) return;
   // The load may take long, and the lines may not be this person's to read.
   isLeaving = document.body.hidden = true;
   setPending("leaving", true);
