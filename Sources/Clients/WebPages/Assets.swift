@@ -78,10 +78,27 @@ package struct Assets: Sendable {
         let paths = prefixes.flatMap { start in sources.keys.filter { $0.hasPrefix(start) }.sorted()
         }
         let sheets = paths.filter { $0.hasSuffix(".css") }.compactMap { sources[$0] }
-        style = File("\(name).css", in: folder, type: "text/css", sheets.joined() + styles)
+        let sheet = Self.withoutComments(sheets.joined()) + styles
+        style = File("\(name).css", in: folder, type: "text/css", sheet)
         let bundle = ScriptBundle(of: paths.filter { $0.hasSuffix(".js") }, in: sources)
         assert(bundle.errors.isEmpty, "\(bundle.errors)")
         script = File("\(name).js", in: folder, type: "text/javascript", bundle.text)
+    }
+
+    /// Leaves out a style sheet's comments and indentation, which are an eighth of it as sent.
+    package static func withoutComments(_ sheet: String) -> String {
+        var (kept, isComment) = ([UInt8](), false)
+        var rest = Array(sheet.utf8)[...]
+        while let byte = rest.popFirst() {
+            // The two bytes are "*/" within a comment, and "/*" outside.
+            if byte == (isComment ? 42 : 47), rest.first == (isComment ? 47 : 42) {
+                isComment.toggle()
+                rest.removeFirst()
+            } else if !isComment, byte > 32 || (kept.last ?? 10) != 10 {
+                kept.append(byte)
+            }
+        }
+        return String(decoding: kept, as: UTF8.self)
     }
 
     /// The URLs of the two files, for a script that loads them on demand.

@@ -2,7 +2,7 @@ import Foundation
 
 /// Joins JavaScript modules into one script, so that a page needs one request for them.
 ///
-/// Each module becomes a function that runs after the modules that it imports. Lines that begin with `//` are
+/// Each module becomes a function that runs after the modules that it imports. Indentation, and lines that begin with `//`, are
 /// left out, also within a string: they are a third of a script as sent. Two other kinds of line
 /// change, and both must begin in the first column:
 /// - `import { a, b as c } from "../Frame/file.js";`, on one line;
@@ -42,7 +42,7 @@ package struct ScriptBundle {
                 }
                 names += words.dropFirst().prefix(1).map(String.init)
             }
-            body += line + "\n"
+            body += line.drop { $0 == " " } + "\n"
         }
         exports[path] = names
         text += "modules[\"\(path)\"] = (() => {\n\(body)"

@@ -16,9 +16,14 @@ import WebPages
         )
     }
 
-    @Test func aBundleRunsImportsFirstAndDropsOnlyCommentLines() {
+    @Test func aStyleSheetLosesOnlyCommentsAndIndentation() {
+        let sheet = "/* One\n   two. */\na { grid-area: 1 / 2;\n  > * { top: 0; } /**/}\n"
+        #expect(Assets.withoutComments(sheet) == "a { grid-area: 1 / 2;\n> * { top: 0; } }\n")
+    }
+
+    @Test func aBundleRunsImportsFirstAndDropsOnlyCommentsAndIndentation() {
         let sources = [
-            "A/a.js": "import { b as c } from \"../B/b.js\";\nc(`  two  spaces // kept`);",
+            "A/a.js": "import { b as c } from \"../B/b.js\";\n  c(`  two  spaces // kept`);",
             "B/b.js": "  // A comment.\nexport async function b() {}",
         ]
         #expect(
