@@ -92,7 +92,9 @@ def first_answer(post, node, browser, pictures):
     eva.see("urgent", "#log .rich b")
     shown(eva, ".rich img[src]")
     plan = picture(80)
-    eva.write("We come **today**:\n- see https://example.com/plan")
+    eva.write("")
+    # Only typed keys format a text.
+    eva.page.locator("#composer [role=textbox]").press_sequentially("We come **today**:\n- see https://example.com/plan")
     attach(eva, "#composer", "plån.png", plan)
     look(pictures, eva, "composer")
     eva.send("Send and keep open")
