@@ -124,13 +124,14 @@ package struct Assets: Sendable {
 }
 
 /// Compresses `bytes` in the format of RFC 1952. Returns nil if zlib has no memory.
-package func gzip(_ bytes: [UInt8]) -> [UInt8]? {
+/// `level` is from 1, the fastest, to 9.
+package func gzip(_ bytes: [UInt8], level: Int32 = 9) -> [UInt8]? {
     // zlib keeps the stream's address, and 16 more window bits select the gzip header.
     withUnsafeTemporaryAllocation(of: z_stream.self, capacity: 1) { memory in
         guard let stream = memory.baseAddress else { return nil }
         stream.initialize(to: z_stream())
         let size = Int32(MemoryLayout<z_stream>.size)
-        guard deflateInit2_(stream, 9, Z_DEFLATED, 15 + 16, 8, 0, ZLIB_VERSION, size) == Z_OK
+        guard deflateInit2_(stream, level, Z_DEFLATED, 15 + 16, 8, 0, ZLIB_VERSION, size) == Z_OK
         else { return nil }
         defer { deflateEnd(stream) }
         var input = bytes

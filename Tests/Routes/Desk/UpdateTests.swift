@@ -94,6 +94,25 @@ import Testing
             try await eva.request(.get, "/desk/mine/\(id)?only=case", headers: menus)
             for words in ["Colleague 29", "Saved text"] { check(eva.html, has: words) }
 
+            // Only a page that the user opens is compressed.
+            let plain = eva.body.count
+            let cases: [([String: String], String)] = [
+                ([:], "gzip"), (menus, ""), (["Sec-Fetch-Site": "cross-site"], ""),
+            ]
+            for (headers, encoding) in cases {
+                let address = "/desk/mine/\(id)"
+                let usual = [
+                    "Cookie": "session=\(eva.cookies["session"] ?? "")", "Accept-Encoding": "gzip",
+                ]
+                let response = try await node.request(
+                    .get,
+                    address,
+                    headers: usual.merging(headers) { $1 }
+                )
+                check(response["Content-Encoding"] ?? "", is: encoding)
+                check(encoding.isEmpty || response.body.count < plain / 3)
+            }
+
             // A redaction changes an old entry, so the whole conversation comes.
             let shown = try eva.shownCase()
             try await node.ctl("case redact \(id) --entry 1", as: office.sam)

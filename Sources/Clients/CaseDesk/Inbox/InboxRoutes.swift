@@ -1,6 +1,8 @@
 import CaseClient
 import Foundation
+import HTTPTypes
 import Hummingbird
+import NIOCore
 import WebPages
 
 extension Area {
@@ -76,13 +78,14 @@ extension DeskRoutes {
             }
             return .redirect(to: chosen.path)
         }
+        let shown = try ShownCase(request, caseID: caseID)
         let content = try await Desk(client: client, session: session).load(
             view,
             caseID,
             from: query["from"],
             whole: request.uri.queryParameters["all"] != nil,
             onlyCase: caseID != nil && query["only"] == "case",
-            shown: try ShownCase(request, caseID: caseID)
+            shown: shown
         )
         guard content.view.kind == view.kind else {
             return .redirect(
@@ -91,6 +94,21 @@ extension DeskRoutes {
         }
         var page = DeskPage(session: session, content: content, client: client)
         page.done = query["done"]
-        return html(page.html)
+        return shown == nil ? compressed(page.html, for: request) : html(page.html)
+    }
+
+    /// Compresses a page that the user has asked for. The size of compressed text tells whether a guess
+    /// matches other text on the page (BREACH). So an update, which a customer causes at will, and a
+    /// page that another site opens are sent as they are.
+    private func compressed(_ page: HTML, for request: Request) -> Response {
+        var response = html(page)
+        let site = HTTPField.Name("Sec-Fetch-Site").flatMap { request.headers[$0] } ?? "none"
+        guard ["none", "same-origin"].contains(site),
+            request.headers[.acceptEncoding]?.contains("gzip") == true,
+            let bytes = gzip(Array(page.text.utf8), level: 1)
+        else { return response }
+        response.body = ResponseBody(byteBuffer: ByteBuffer(bytes: bytes))
+        response.headers[.contentEncoding] = "gzip"
+        return response
     }
 }
