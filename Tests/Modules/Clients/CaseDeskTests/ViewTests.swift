@@ -29,8 +29,8 @@ import Translations
         func row() -> String {
             CaseRow(record: record, t: .english, isOwners: true, now: Date()).html().text
         }
-        #expect(row().contains(">eva: Done &#60;i&#62;. See our terms</p>"))
-        #expect(!row().contains("unread") && row().contains("1970-01-02"))
+        #expect(row().contains(">eva: Done &lt;i&gt;. See our terms</p>"))
+        #expect(!row().contains("unread") && row().contains("replied {} ago"))
         record.stage = .toAnswer
         #expect(!row().contains("Not delivered"), "only an AI agent has written")
         record.firstResponseAtMs = 1_000
@@ -38,7 +38,7 @@ import Translations
         record.isRejected = true
         #expect(row().contains("Solution rejected by Ann") && row().contains("unread"))
         record.lastMessage?.customers = true
-        #expect(row().contains("1970-01-01"))
+        #expect(row().contains(#"datetime="1970-01-01T00:00:01Z" data-past="waiting {}""#))
     }
 
     @Test func choicesCannotWidenAViewToOtherCases() {
