@@ -220,6 +220,8 @@ struct ParserInput {
     /// True if a backslash escapes nothing, as in `\\server\share`. The author has then not doubled
     /// the word's other backslashes either.
     private static func isPath(_ word: ArraySlice<UInt8>) -> Bool {
+        // In code a backslash is never doubled, so it says nothing about the text beside it.
+        guard !word.contains(96) else { return false }
         var isEscaped = false
         for byte in word {
             if isEscaped, !byte.isPunctuation { return true }

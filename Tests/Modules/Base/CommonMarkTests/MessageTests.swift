@@ -26,6 +26,7 @@ import Testing
         (#"5 \* \_a\_ \\ \<b>"#, #"<p>5 * _a_ \ &lt;b&gt;</p>"#),
         ("_a_ ~~b~~ `c\\d <e>`", #"<p><em>a</em> <del>b</del> <code>c\d &lt;e&gt;</code></p>"#),
         ("a ___ b\n\n___\n\n---", "<p>a ___ b</p><hr><hr>"),
+        (#"`C:\x`\]"#, #"<p><code>C:\x</code>]</p>"#),
         ("2. a\n5. b", #"<ol start="2"><li>a</li><li value="5">b</li></ol>"#),
         ("1. a\n1. b\n   - c", "<ol><li>a</li><li>b<ul><li>c</li></ul></li></ol>"),
         ("```sh\n  a\n---\n```", "<pre><code>  a\n---\n</code></pre>"),
