@@ -158,6 +158,8 @@ private struct VisibleText {
         if byte == 42 || byte == 95 || byte == 96 || byte == 126, skipsMarks() {
             return Self.invisible
         }
+        // Markdown shows `\-`, `\.` and `\/` without the backslash.
+        if byte == 92, position < count, bytes[position] &- 45 < 3 { return Self.invisible }
         if readsTags, byte == 60 { return tag() }
         if readsTags, byte == 38 { return reference() }
         // HTML shows a line break of its source as a space.

@@ -66,11 +66,17 @@ struct CardScan {
     mutating func hiddenDigits() -> [Int] {
         var (hidden, digits): ([Int], [Int]) = ([], [])
         var (index, lastEnd, hasHost, isInLink) = (0, 0, false, false)
+        // The open brackets of a Markdown link's address, which ends without a space.
+        var brackets = 0
         while index < count {
             let character = text[index]
             guard character &- 48 < 10 else {
-                if character <= 32 {
-                    (hasHost, isInLink) = (false, false)
+                if character <= 32 || character == 41 && brackets == 1 {
+                    (hasHost, isInLink, brackets) = (false, false, 0)
+                } else if character == 40, brackets > 0 || self[index - 1] == 93 {
+                    brackets &+= 1
+                } else if character == 41, brackets > 0 {
+                    brackets &-= 1
                 } else if character == 47 || character == 63 {
                     // A link's path or query begins at the / or ? after a scheme or a host.
                     isInLink = isInLink || hasHost || self[index - 1] == 58

@@ -65,6 +65,8 @@ import Testing
 
     @Test(arguments: [
         ("_4111 1111 1111 1111_.", "_XXXX XXXX XXXX 1111_."),
+        (#"card 4111\-1111\-1111\-1111"#, #"card XXXX\-XXXX\-XXXX\-1111"#),
+        ("[a](https://a.se/(b))4111 1111 1111 1111", "[a](https://a.se/(b))XXXX XXXX XXXX 1111"),
         ("4111 **1111** `1111` 1111", "XXXX **XXXX** `XXXX` 1111"),
     ])
     func markdownHidesNoCard(text: String, masked: String) {
