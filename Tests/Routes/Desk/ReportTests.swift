@@ -79,6 +79,9 @@ import Testing
             let number = try await node.ctl("case show \(ids[0])", as: sam)[0]["number"]
 
             let desk = try await node.signIn("sam")
+            try await desk.visit("/desk/all/\(ids[1])")
+            desk.see(0, of: "#do-review")
+            try await node.ctl("case review \(ids[1]) --rating 5", as: sam, refuses: "your own")
             try await desk.visit("/desk/all/\(ids[0])")
             try await desk.submit(["Remarks": "Well put."], in: "#do-review")
             try await desk.visit("/reports?by=agent")

@@ -213,7 +213,7 @@ package enum CaseMachine {
         let rules = row.guards.filter {
             [
                 .ownIfAccepted, .notForSupervisors, .hasOpenAlert, .once, .notErased, .unread,
-                .merged, .notMerged, .replyWaits, .hasScheduledReply, .suspended,
+                .merged, .notMerged, .replyWaits, .hasScheduledReply, .suspended, .notOwn,
             ].contains($0)
         }
         guard !rules.isEmpty || row.when != nil else { return true }

@@ -122,6 +122,9 @@ struct CommandContext {
             throw .wrongStatus(action: command.action.name, status: record.status)
         case .replyWaits, .hasScheduledReply:
             try checkSchedule(mustWait: rule == .replyWaits)
+        case .notOwn:
+            guard record.owner == actor.id else { return }
+            throw .invalid(field: "case_id", reason: "is your own case: a colleague must review it")
         case .notMerged:
             guard let merge = record.merge, merge.at == record.closedAt else { return }
             throw .wrongStatus(action: command.action.name, status: record.status)

@@ -152,6 +152,8 @@ package struct Transition: Hashable, Sendable {
         case merged
         /// The case was not closed by a merge.
         case notMerged
+        /// The actor does not own the case, and was not its last owner.
+        case notOwn
         /// A scheduled reply waits for its time.
         case replyWaits
         /// The case has a scheduled reply, or the draft that it has become.

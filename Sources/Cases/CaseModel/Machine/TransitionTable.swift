@@ -175,7 +175,7 @@ extension CaseMachine {
         Row(beforeClosed, .forward, by: staff, to: .same, guards: [.notForSupervisors]),
         Row(beforeClosed, .markSender, by: staff, to: .same, guards: [.notForSupervisors]),
         Row(beforeClosed + ended, .split, by: [.teamAgent, .supervisor], to: .same),
-        Row(beforeClosed + ended, .review, by: [.supervisor, .reviewer], to: .same),
+        Row(beforeClosed + ended, .review, by: [.supervisor, .reviewer], to: .same, guards: [.notOwn]),
         Row(beforeClosed, .link, by: [.teamAgent, .supervisor, .aiAgent], to: .same, guards: [.linkByStaff]),
         Row(ended, .link, by: [.system, .intake], to: .same, guards: [.linkFromFollowUp]),
         Row([.new, .escalated, .assigned, .open, .resolved], .update, by: .requester, to: .same, guards: [.ownDetailsOnly]),

@@ -151,7 +151,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           report-call         IN>open C>open
-          review              B= S= REV=
+          review              S= REV=
           forward             A= O= B= S=
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A= O= B= S=
@@ -196,7 +196,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           report-call         IN= C=
-          review              B= S= REV=
+          review              S= REV=
           forward             A= O= B= S=
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A= O= B= S=
@@ -241,7 +241,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           report-call         IN>open C>open
-          review              B= S= REV=
+          review              S= REV=
           forward             A= O= B= S=
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
@@ -286,7 +286,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           report-call         IN>open C>open E>open
-          review              B= S= REV=
+          review              S= REV=
           forward             A= O= B= S=
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
@@ -322,7 +322,7 @@ enum GoldenPage {
           mark-sender         A= O= B= S=
           split               A= O= B= S=
           report-call         IN= C=
-          review              B= S= REV=
+          review              S= REV=
           forward             A= O= B= S=
           merge               A>closed O>closed B>closed S>closed
           receive-merge       A>open O>open B>open S>open
@@ -346,7 +346,7 @@ enum GoldenPage {
           delivery-failed     SYS= IN= C=
           split               A= O= B= S=
           report-call         IN= C=
-          review              B= S= REV=
+          review              S= REV=
           undo-merge          A>open O>open B>open S>open
           unlink-merge        A= O= B= S= SYS=
 
@@ -363,7 +363,7 @@ enum GoldenPage {
           delivery-failed     SYS= IN= C=
           split               A= O= B= S=
           report-call         IN= C=
-          review              B= S= REV=
+          review              S= REV=
           undo-merge          A= O= B= S=
           unlink-merge        A= O= B= S= SYS=
 

@@ -202,6 +202,7 @@ enum LifecyclePage {
         case .linkFromFollowUp: "Only to a later case."
         case .targetIsLinked: "The other case must not be closed."
         case .merged: "Only if a merge closed it."
+        case .notOwn: "Not their own case."
         case .notMerged: "Unless a merge closed it."
         case .replyWaits: "Unless it has become a draft. It then acts as a reply or a solution."
         case .hasScheduledReply: "It stays as a draft, unless it is discarded."
