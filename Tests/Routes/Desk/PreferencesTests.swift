@@ -59,6 +59,8 @@ import Testing
             let eva = try await node.signIn("eva")
             let refused = [
                 ("sam  HOLM.", "A teammate has this name"),
+                ("\u{FF33}am Holm", "A teammate has this name"),
+                ("S\u{430}m Holm", "in one alphabet"),
                 ("AI-agent", "A teammate has this name"),
                 ("[Sam](https://evil.example)", "without symbols"),
                 ("Sam <sam@example.com>", "without symbols"),

@@ -57,7 +57,10 @@ extension DeskRoutes {
             if error.kind == .exists {
                 form.reject("name", t("A teammate has this name. Add a surname or an initial."))
             } else if error.field == "display_name", error.kind != .tooLong {
-                form.reject("name", t("Enter a name without symbols such as \("< > [ ] * @")."))
+                form.reject(
+                    "name",
+                    t("Enter a name in one alphabet, without symbols such as \("< > [ ] * @").")
+                )
             } else {
                 form.reject(error, fields: ["display_name": "name"])
             }

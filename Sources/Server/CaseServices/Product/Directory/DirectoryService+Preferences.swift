@@ -1,6 +1,7 @@
 import CaseAPI
 import CaseDirectory
 import CaseModel
+import Foundation
 import Primitives
 import Translations
 
@@ -32,7 +33,12 @@ extension DirectoryService {
         }
         var preferences = Preferences(signature: request.signature)
         if let name = request.displayName {
-            let title = name.split(separator: " ").joined(separator: " ")
+            // A wide or otherwise styled letter would pass for the plain one.
+            let words = name.precomposedStringWithCompatibilityMapping.split(separator: " ")
+            guard !words.contains(where: { Self.mixesAlphabets($0) }) else {
+                throw .invalid("display_name", "has a word that mixes alphabets")
+            }
+            let title = words.joined(separator: " ")
             // The directory has no translations, and so cannot know this name.
             guard !Language.all.contains(where: { t in t("AI agent") == title }) else {
                 throw WireError(SystemRefusal.exists(field: "display_name", id: title))
@@ -46,6 +52,12 @@ extension DirectoryService {
             command: .setPreferences(actor.id, preferences),
             answer: DirectoryReceipt.init
         )
+    }
+
+    /// True if a word has both Latin letters and Greek or Cyrillic ones, many of which look the same.
+    private static func mixesAlphabets(_ word: Substring) -> Bool {
+        let letters = word.unicodeScalars.filter(\.properties.isAlphabetic).map(\.value)
+        return letters.contains { $0 < 0x250 } && letters.contains { $0 >= 0x370 && $0 < 0x530 }
     }
 
     /// Returns the code of a language that the desk speaks. An empty code stays empty.
