@@ -11,7 +11,7 @@ import Testing
             let sam = try await node.signIn("sam")
             try await sam.click("Dashboard")
             try await sam.wait(for: "No first response · Unassigned", in: ".overdue")
-            check(try sam.named("Overdue: 1", "a")["href"], is: "/desk/due")
+            check(try sam.named("Overdue: 1", "a")["href"], is: "/board/overdue")
             _ = try sam.named("SLA met: –", "a")
             try await sam.wait(for: "1", in: "#unassigned a.tally")
             check(try sam.named("In progress: 0", "a")["href"], is: "/desk/in-progress")
@@ -44,6 +44,32 @@ import Testing
             try await sam.press("Apply", ["Last day": "2020-01-01"])
             sam.see("The last day is before the first day.", in: "#field-to-error")
             try await node.ctl("stats --from 2026-02-30", refuses: "--from: Enter a date")
+        }
+    }
+
+    @Test func overdueCasesAndThoseDueSoonHaveTheirOwnLists() async throws {
+        try await withCentre { centre, node in
+            try await node.set("zone", to: "Asia/Tokyo")
+            for (queue, time) in ["late": "1m", "soon": "40m", "later": "5h"] {
+                try await node.ctl("queue add \(queue) --service-level 'first-answer \(time)'")
+            }
+            var due = ""
+            for queue in ["later", "soon", "late"] {
+                let id = try await centre.create(["queue": .string(queue), "title": .string(queue)])
+                due = try await centre.show(id)["answer_due"].text
+            }
+            node.advance(by: .seconds(600))
+            let sam = try await node.signIn("sam")
+            try await sam.visit("/board")
+            check(try sam.named("1 due within an hour", "a")["href"], is: "/board/due-soon")
+            for (path, title) in [("due-soon", "soon"), ("overdue", "late")] {
+                try await sam.visit("/board/\(path)")
+                sam.see([title], in: ".overdue b")
+            }
+            try await sam.visit(require(sam.find("[download]")["href"]))
+            let hour = (try require(Int(due.dropFirst(11).prefix(2))) + 9) % 24
+            check(sam.html, has: "\(hour):\(due.dropFirst(14).prefix(2)),late,")
+            check(sam.html, lacks: "soon")
         }
     }
 

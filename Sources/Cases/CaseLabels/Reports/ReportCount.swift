@@ -60,16 +60,18 @@ extension ReportCount {
 }
 
 extension CountedCase {
-    /// The line of a case in the AI agent's report, which counts it at its creation, in UTC.
-    package init(assisted record: Case) {
+    /// The line of a case from a list that is not the statistics'. `zone` is the name of the
+    /// cluster's time zone, as a report gives it.
+    package init(_ record: Case, at milliseconds: Int64, zone: String) {
         self.init()
         (caseID, number) = (record.id, record.number)
         (title, status) = (record.title, record.status)
         let names = [record.requester.name, record.requester.address, record.requester.phone]
         customer = names.first { !$0.isEmpty } ?? ""
-        atMs = record.createdAtMs
-        let date = Date(timeIntervalSince1970: Double(record.createdAtMs / 1_000))
-        let text = Date.ISO8601FormatStyle().format(date)
+        atMs = milliseconds
+        let date = Date(timeIntervalSince1970: Double(milliseconds / 1_000))
+        let clock: TimeZone = TimeZone(identifier: zone) ?? .gmt
+        let text = Date.ISO8601FormatStyle(timeZone: clock).format(date)
         localTime = "\(text.prefix(10)) \(text.dropFirst(11).prefix(5))"
         (queue, team) = (record.queue, record.team)
         (agent, channel) = (record.owner, record.channel)

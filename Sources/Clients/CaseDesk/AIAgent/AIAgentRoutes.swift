@@ -44,10 +44,12 @@ extension DeskRoutes {
                 return html(ErrorPage.noSuchPage(frame.t), status: .notFound)
             }
             let (days, name) = (frame.days, "ai-agent-\(selection.kind.label).csv")
+            let zone = try await client.cases.report(.ofToday, options: options).zone
             return try await Self.casesFile(named: name) { [client] token in
                 let query = selection.request(days: days, page: token)
                 let page = try await client.assistantReports.assistedCases(query, options: options)
-                return (page.cases.map { CountedCase(assisted: $0) }, page.nextPageToken)
+                let lines = page.cases.map { CountedCase($0, at: $0.createdAtMs, zone: zone) }
+                return (lines, page.nextPageToken)
             }
         }
     }

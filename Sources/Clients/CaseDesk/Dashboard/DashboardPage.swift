@@ -16,13 +16,12 @@ struct DashboardPage {
     let queues: [Queue]
     let teams: [Team]
     /// The cases with the earliest SLA targets, earliest first.
-    let due: [Case]
+    let due: ListResponse
     /// Today by hour and by agent. Nil for a user who may not read statistics.
     let today: CaseReport?
 
     private var t: Language { session.t }
-    private var nowMs: Int64 { Int64(session.now.timeIntervalSince1970 * 1_000) }
-    private var overdue: [Case] { due.filter { $0.slaTargetMs ?? .max < nowMs } }
+    private var overdue: [Case] { DueList.overdue.part(of: due, now: session.now).cases }
 
     var html: HTML {
         Frame.page(
@@ -84,17 +83,15 @@ struct DashboardPage {
         func text(_ count: Int, upTo end: Int) -> String {
             end < Self.overdueMax ? "\(count)" : "\(count)+"
         }
-        let (count, withSoon) = (
-            overdue.count, due.count { $0.slaTargetMs ?? .max < nowMs + 3_600_000 }
-        )
+        let count = overdue.count
+        let withSoon = count + DueList.soon.part(of: due, now: session.now).cases.count
         let soon = t("\(text(withSoon - count, upTo: withSoon)) due within an hour")
         let past: HTML = "\(t("Past an SLA target"))"
-        let list = path(to: DeskView(.due))
         return Figure(
             title: t("Overdue"),
             value: text(count, upTo: count),
-            note: withSoon > count ? Figure.number(soon, link: list) : past,
-            link: list,
+            note: withSoon > count ? Figure.number(soon, link: DueList.soon.path) : past,
+            link: DueList.overdue.path,
             isBad: count > 0
         )
     }
@@ -146,22 +143,52 @@ struct DashboardPage {
 
     private var overdueCases: HTML? {
         guard session.seesCases else { return nil }
-        let rows = overdue.prefix(Self.overdueShown).map { record -> HTML in
-            """
-            <li><a href="/desk/due/\(record.id)"><b class="cut">\(record.title)</b>\
-            <small>\(missedTarget(of: record)) · \(whyOverdue(record))</small></a>\
-            <span class="due">\(Moment.due(record.slaTargetMs ?? 0, t, session.now))</span></li>
-            """
-        }
+        let rows = overdue.prefix(Self.overdueShown).map(row)
         let list: HTML =
             rows.isEmpty
             ? #"<p class="soft">\#(t("No case is overdue."))</p>"#
             : #"<ul class="overdue">\#(rows)</ul>"#
         let more: HTML? =
             overdue.count > rows.count
-            ? #"<a class="csv" href="\#(DeskView(.due).path)">\#(t("Show all overdue cases"))</a>"#
+            ? #"<a class="csv" href="\#(DueList.overdue.path)">\#(t("Show all overdue cases"))</a>"#
             : nil
         return "<section><h2>\(t("Overdue"))</h2>\(list)\(more)</section>"
+    }
+
+    private func row(_ record: Case) -> HTML {
+        """
+        <li><a href="/desk/due/\(record.id)"><b class="cut">\(record.title)</b>\
+        <small>\(missedTarget(of: record)) · \(whyOverdue(record))</small></a>\
+        <span class="due">\(Moment.due(record.slaTargetMs ?? 0, t, session.now))</span></li>
+        """
+    }
+
+    /// Renders one page of the cases behind a count.
+    func page(of list: DueList) -> HTML {
+        let (title, part) = (list.title(t), list.part(of: due, now: session.now))
+        let rows: HTML =
+            part.cases.isEmpty
+            ? #"<p class="soft">\#(t("No cases here"))</p>"#
+            : #"<ul class="overdue">\#(part.cases.map(row))</ul>"#
+        let path = "\(list.path)?page=\(DeskView.encoded(part.next))"
+        let next: HTML? =
+            part.next.isEmpty
+            ? nil : #"<p><a class="button" href="\#(path)">\#(t("Next page"))</a></p>"#
+        let file: HTML? =
+            session.seesReports ? Chart.download(t, "\(list.path).csv", of: title) : nil
+        return Frame.page(
+            t,
+            in: .dashboard,
+            title: title,
+            reader: session.me,
+            body: Navigation(session: session, destination: .board).body(
+                t("Dashboard"),
+                """
+                <main class="page"><header><h1>\(title)</h1>\(file)</header>\
+                <div id="board">\(rows)\(next)</div></main>
+                """
+            )
+        )
     }
 
     private func missedTarget(of record: Case) -> String {

@@ -57,7 +57,7 @@ struct AssistedCasesCommand: SessionCommand {
         commandName: "cases",
         abstract: "List the cases behind a number of the AI agent's report.",
         discussion: """
-            Times are those of the cases' creation, in UTC. Needs a supervisor's token.
+            Times are those of the cases' creation. Needs a supervisor's token.
 
             EXAMPLES
               casectl assistant cases handed-over --days 7
@@ -89,10 +89,12 @@ struct AssistedCasesCommand: SessionCommand {
         var request = AssistedCasesRequest()
         (request.kind, request.days) = (kind, days)
         (request.article, request.reason) = (article, reason)
+        let zone = try await session.client.cases.report(.ofToday).zone
         try await StatsOutput(session: session, isCSV: csv).writeCases { token in
             request.pageToken = token
             let page = try await session.client.assistantReports.assistedCases(request)
-            return (page.cases.map { CountedCase(assisted: $0) }, page.nextPageToken)
+            let lines = page.cases.map { CountedCase($0, at: $0.createdAtMs, zone: zone) }
+            return (lines, page.nextPageToken)
         }
     }
 }
