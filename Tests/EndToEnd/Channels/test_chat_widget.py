@@ -270,7 +270,20 @@ def test_only_a_listed_site_and_a_valid_jwt_show_a_chat(node, browser, shop, sam
     ann.button.click()
     expect(ann.box).to_be_hidden()
 
-    # All of these are in Ann's own browser, which has her token.
+    # Her draft comes along to her next page. The next user of the browser finds neither that nor a token.
+    def kept():
+        return inner(ann).evaluate("JSON.stringify([localStorage, sessionStorage])")
+
+    ann.button.click()
+    ann.box.fill("My PIN is")
+    ann.page.reload()
+    expect(ann.settle().box).to_have_value("My PIN is")
+    assert "ccl_" not in kept()
+    ann.page.goto(shop.address)
+    ann.settle()
+    until("the draft is gone", lambda: "PIN" not in kept())
+
+    # All of these are in Ann's own browser.
     for identity in ["", jwt(key, exp=1), jwt(key, "none"), jwt(other_key), jwt(key, sub="18", email="bob@example.com")]:
         ann.open(f"{shop.address}/?identity={identity}").settle()
         expect(ann.frame.locator("body.begun")).to_have_count(0)

@@ -190,6 +190,29 @@ func siteJWT(_ key: String, _ claims: JSON = [:]) -> String {
         }
     }
 
+    @Test func aCustomersTokenEndsSoonAfterTheirJWT() async throws {
+        try await withSite { site, node in
+            let end = JSON.number((node.now.timeIntervalSince1970 + 600).rounded())
+            let brief = siteJWT(site.signingKey, ["exp": end])
+            let begun = try await site.begin(["identity": brief])
+            let resumed = try require(await site.resume(brief))
+            try await site.centre.ctl("case close \(begun.id) Done")
+            check(try await site.resume(site.ann, guest: resumed)?.id, is: begun.id)
+            check(try await site.resume(site.ben, guest: resumed) == nil)
+            let line = ["key": "next", "text": "Now the switch"]
+            let receipt = try await site.post("lines", in: begun, line).json
+            let next = Chat(id: receipt["case"].text, token: receipt["token"].text)
+            let lasting = try require(await site.resume(site.ann))
+            node.advance(by: .minutes(26))
+            for chat in [begun, resumed, next] {
+                check(try await site.say("Hello?", in: chat), is: "401 authorization")
+            }
+            check(try await site.say("Hello?", in: lasting), is: next.id)
+            node.advance(by: .hours(12))
+            check(try await site.say("Hello?", in: lasting), is: "401 authorization")
+        }
+    }
+
     @Test func aChatOutlivesTheRotationOfTheTokenKey() async throws {
         try await withSite { site, node in
             let (guest, anns) = try await (site.begin(), site.begin(["identity": site.ann]))

@@ -127,9 +127,12 @@ function start(node) {
   }
 
   function become(jwt, forgets) {
+    const had = frame;
     if (forgets) unload();
     identity = jwt;
+    // Only a frame can clear what the last one has left in this tab.
     if (frame) tell();
+    else if (had) load(1);
     update();
   }
 

@@ -5,7 +5,7 @@ import { box, complain, giveBack, startComposer } from "./composer.js";
 import { Outbox, unsent } from "./outbox.js";
 import { personOf, takeFound } from "./person.js";
 import { insist, pause, post, setPending } from "./requests.js";
-import { keys, outlivesPage, read, write } from "./storage.js";
+import { keys, outlivesPage, read, tokenOf, write } from "./storage.js";
 import { Stream } from "./stream.js";
 import { find, appendLine, appendNote, initialOf, scrollToEnd, showWaiting, texts } from "./thread.js";
 
@@ -42,14 +42,15 @@ export class Chat {
   #isReporting = false;
   #isHeldBack = false;
   #isGone = false;
-  #renewedAt = 0;
+  #renewal = {};
   #typingTimer;
   #ringTimer;
 
   // `report` gets the number of unread lines and whether the chat goes on, and `ring` is called for a new reply.
   // `gone` is called if nothing of the chat may stay on the screen, with true if the visitor has ended it.
-  constructor({ identity, report, ring, gone }) {
-    Object.assign(this, { identity, report, ring, gone });
+  // `expired` is called if the JWT renews the token no more.
+  constructor({ identity, report, ring, gone, expired }) {
+    Object.assign(this, { identity, report, ring, gone, expired });
     startComposer(line => this.#write(line));
     startEnding(() => this.#end());
     box.addEventListener("input", () => read("chat") || this.#show());
@@ -132,18 +133,27 @@ export class Chat {
     else complain(result.error, result.email);
   }
 
-  // The token opens the case no more. Unless the cluster has only changed its key, the next line begins a new chat.
+  // The token opens the case no more, or this page has none yet. Unless the cluster renews it, the next line begins a new chat.
   async lost({ token, field }) {
-    const chat = read("chat"), isCurrent = () => read("chat")?.token === token;
-    if (isCurrent() && field === "authorization" && Date.now() - this.#renewedAt > renewalMsMin) {
+    const chat = read("chat"), isCurrent = () => Boolean(chat) && read("chat")?.case === chat.case && read("chat").token === token;
+    const isNew = token === this.#renewal.token && Date.now() - this.#renewal.at < renewalMsMin;
+    if (isCurrent() && (!token || field === "authorization") && !isNew) {
       const found = await insist("identity", "", personOf(this.identity, chat));
-      if (isCurrent() && found.token && found.case === chat.case) {
-        this.#renewedAt = Date.now();
-        write("chat", { ...chat, token: found.token, key: found.signedAs ? undefined : chat.key });
+      if (found.field === "identity") return this.#expire();
+      if (isCurrent() && found.token) {
+        this.#renewal = { token: found.token, at: Date.now() };
+        write("chat", { ...chat, token: found.token, case: found.case, key: found.signedAs ? undefined : chat.key });
       }
     }
     if (isCurrent()) this.#close(chat, field);
     this.#show();
+  }
+
+  // The promise stays open, so that the outbox sends nothing more before the frame has gone.
+  #expire() {
+    this.#isGone = true;
+    this.expired();
+    return new Promise(() => {});
   }
 
   // `reason` is "ended" if the visitor wants the chat forgotten, and "email" if it goes on that way.
@@ -206,7 +216,8 @@ export class Chat {
     if (event.type === "line") {
       if (event.isBuiltIn && !this.#lines.some(line => line.isAI)) appendNote(texts.aiNotice);
       this.#lines.push(event);
-      appendLine(event, this.#stream.chat.token);
+      const id = this.#stream.chat.case;
+      appendLine(event, () => tokenOf(id));
       // A chat that begins with the AI agent rings after the last line that the two have exchanged.
       if (event.number === 1 || (texts.aiAgent && !this.#state)) this.#startRinging(event.at);
       const address = event.number === 1 && this.#confirmed[0]?.address;

@@ -2,13 +2,15 @@
 import { showCards } from "./cards.js";
 import { Chat, focusComposer, showAgent } from "./chat.js";
 import { box, complain, isComposing } from "./composer.js";
-import { openPerson, personOf } from "./person.js";
+import { forgetTyped, openPerson, personOf } from "./person.js";
 import { insist, setPending } from "./requests.js";
 import { carried, read, restart } from "./storage.js";
 import { appendLine, appendNote, find, initialOf, texts, writeTime } from "./thread.js";
 
 // The header says whether anybody is there, so a frame that is older than this is loaded again when it opens.
 const freshMsMax = 60000;
+// Many sites name their user only after the page has loaded. A signed-in user's text waits this long for that.
+const identityMsMax = 3000;
 const loadedAt = Date.now();
 
 let sound;
@@ -48,11 +50,16 @@ async function start(forgets) {
   user = await openPerson(asked, forgets);
   if (forgets) tellSite({ forgot: true });
   if (isLeaving) return;
+  if (!user) {
+    const forget = () => isLeaving || forgetTyped();
+    setTimeout(forget, identityMsMax);
+    addEventListener("pagehide", forget);
+  }
   carried.typed?.forEach((value, at) => { typed[at].value = value; });
   if (carried.hasEnded) appendNote(texts.ended);
   // Somebody else has cleared this person's storage: they have signed out, or the guest has signed in.
   const gone = hasEnded => user && !hasEnded ? tellSite({ signsOut: true }) : leave({ hasEnded });
-  chat = new Chat({ identity: user && asked, report, ring, gone });
+  chat = new Chat({ identity: user && asked, report, ring, gone, expired: leave });
   if (asked && !user) complain(texts.signedOut);
   document.body.classList.add("started");
   if (identity !== asked) await refresh();

@@ -3,7 +3,7 @@
 // A line is stored before it is sent, and removed only when the cluster has confirmed it or its text is back in the box.
 // Every tab sends the oldest line, under that line's key, so it does not matter which tab is first or is closed.
 import { makeKey, pause, post } from "./requests.js";
-import { keys, read, write } from "./storage.js";
+import { keys, read, storable, tokenOf, write } from "./storage.js";
 
 // The cluster remembers a key for a day. An older line is looked for in the conversation before it is sent again.
 const keyMsMax = 12 * 3600000;
@@ -58,7 +58,7 @@ export class Outbox {
     }
     // A key holds for one case. So every attempt goes where the first went, also if another tab has begun a case since.
     const isRepeated = Boolean(line.triedAt);
-    if (!isRepeated) write(line.id, Object.assign(line, { chat: read("chat"), triedAt: Date.now(), after: this.owner.version() }));
+    if (!isRepeated) write(line.id, Object.assign(line, { chat: storable(read("chat")), triedAt: Date.now(), after: this.owner.version() }));
     const { chat } = line;
     if (chat && Date.now() - line.triedAt > keyMsMax) {
       const isThere = this.owner.hasArrived(line);
@@ -67,7 +67,7 @@ export class Outbox {
     }
     const { key, text, name = "", address = "", page = "" } = line, { identity } = this.owner;
     // Signing in gives a chat another token.
-    const isCurrent = () => Boolean(chat) && chat.case === read("chat")?.case, token = (isCurrent() ? read("chat") : chat)?.token;
+    const isCurrent = () => Boolean(chat) && chat.case === read("chat")?.case, token = isCurrent() ? read("chat").token : chat?.token ?? tokenOf(chat?.case);
     const result = chat
       ? await post("lines", token, { key, text, files: line.files.map(file => file.token).join(" ") })
       : await post("begin", "", { key, text, identity, name, address, page });

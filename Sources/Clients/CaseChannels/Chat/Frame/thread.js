@@ -43,9 +43,9 @@ function writeText(element, text) {
   });
 }
 
-// An address can't carry the token, so a file is fetched and gets a local one.
+// An address can't carry the token, so a file is fetched and gets a local one. `token` returns the case's latest.
 async function localAddress(path, token) {
-  const response = await request(path, token);
+  const response = await request(path, token());
   if (!response.ok) throw new Error(response.status);
   return URL.createObjectURL(await response.blob());
 }

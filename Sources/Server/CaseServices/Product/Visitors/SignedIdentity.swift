@@ -5,11 +5,17 @@ import Primitives
 struct SignedIdentity: Equatable {
     /// A site's clock may be this far ahead of ours. `exp` gets no such allowance.
     private static let clockSkewSeconds = 60.0
+    /// A chat's token outlasts its JWT by this time, so that a conversation is not cut off at once.
+    static let graceSeconds = 900.0
+    /// No token lasts longer, whatever `exp` says, so that a new signing key ends the old one's.
+    private static let accessSecondsMax = 12 * 3_600.0
 
     /// The site's id for the user.
     let subject: String
     let email: String
     let name: String
+    /// The end of the chat tokens that this JWT gives.
+    let accessEnd: Timestamp
 
     private struct Header: Decodable {
         let alg: String
@@ -71,5 +77,7 @@ struct SignedIdentity: Equatable {
             throw refusal("is not valid yet")
         }
         (self.subject, self.email, self.name) = (subject, email, name)
+        let last = min(end + Self.graceSeconds, seconds + Self.accessSecondsMax)
+        accessEnd = Timestamp(rawValue: Int64(last * 1_000))
     }
 }

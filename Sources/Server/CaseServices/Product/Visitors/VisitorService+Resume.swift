@@ -17,37 +17,41 @@ extension VisitorService {
     @Sendable
     func resume(_ request: ResumeChatRequest, _ call: RPCContext) async throws -> VisitorReceipt {
         let widget = try await withDirectory { try $0.requiredWidget(request.widget) }
-        var chat = try await guestsChat(request, in: widget)
+        var chat = try await namedChat(request, in: widget)
         var receipt = VisitorReceipt()
+        var end = Timestamp.distantFuture
         if !request.identity.isEmpty {
             let user = try await withDirectory {
                 try await verify(request.identity, request.widget, $0)
             }
             try user.check(context.system.machine.state)
-            if let guests = chat {
-                chat = try await signIn(guests, as: user, from: context.callerNetwork(call))
+            if let named = chat {
+                chat = try await signIn(named, as: user, from: context.callerNetwork(call))
             }
             if chat?.isOpenChat != true { chat = try await latest(of: user, in: widget) ?? chat }
-            receipt.signedAs = user.subject
+            (receipt.signedAs, end) = (user.subject, user.accessEnd)
         } else if chat?.isUnverified == false {
             chat = nil
         }
         guard let chat, let holder = chat.chat?.holder else { return receipt }
-        receipt.token = try access(to: chat, for: holder, in: widget.name).text(context.tokenSeal)
+        var token = try access(to: chat, for: holder, in: widget.name)
+        token.expiresAt = min(token.expiresAt, end)
+        receipt.token = token.text(context.tokenSeal)
         (receipt.caseIDText, receipt.version) = (chat.id.description, chat.version)
         (receipt.number, receipt.suspended) = (chat.number, chat.isSuspended)
         return receipt
     }
 
-    /// Returns the chat that began with the request's key, if it goes on. Its guest may have signed
-    /// in since.
-    private func guestsChat(
+    /// Returns the chat that the request names, if it goes on. A guest's needs its key. The caller
+    /// must check a signed-in customer's against the JWT.
+    private func namedChat(
         _ request: ResumeChatRequest,
         in widget: WidgetRecord
     ) async throws -> CaseRecord? {
         guard let id = CaseID(request.guestCase), let shard = context.shard(of: id),
             let found = try await context.query(ReadRecord(id), of: shard),
-            found.chat?.holder == widget.holder(ofKey: request.key), goesOn(found, in: widget)
+            !found.isUnverified || found.chat?.holder == widget.holder(ofKey: request.key),
+            goesOn(found, in: widget)
         else { return nil }
         return found
     }
@@ -165,5 +169,6 @@ extension CaseRecord {
     /// True if the site has vouched for this very user. Two of its users may have one address.
     fileprivate func isChat(of user: SignedIdentity) -> Bool {
         !isUnverified && visitor?.signedAs.hasSameBytes(as: user.subject) == true
+            && ContactURI.mail(requester.address) == ContactURI.mail(user.email)
     }
 }

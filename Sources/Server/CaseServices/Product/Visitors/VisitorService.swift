@@ -123,11 +123,26 @@ struct VisitorService: Sendable {
         if !request.form {
             let chat = try await record(id)
             guard chat.chat?.wasGuests != true else { throw WireError.notFound }
-            receipt.token = try access(to: chat, for: first.visitor, in: first.widget.name)
-                .text(context.tokenSeal)
+            var token = try access(to: chat, for: first.visitor, in: first.widget.name)
+            if !chat.isUnverified {
+                let end = await accessEnd(for: request)
+                token.expiresAt = min(token.expiresAt, end)
+            }
+            receipt.token = token.text(context.tokenSeal)
             receipt.signedAs = chat.visitor?.signedAs ?? ""
         }
         return receipt
+    }
+
+    /// Returns the end of the token for a signed-in customer's first message.
+    private func accessEnd(for request: BeginRequest) async -> Timestamp {
+        let state = context.system.machine.state
+        do {
+            return try await verify(request.identity, request.widget, state).accessEnd
+        } catch {
+            // The JWT has expired since the first attempt, whose outcome the caller must still learn.
+            return context.clock.now() + .seconds(Int64(SignedIdentity.graceSeconds))
+        }
     }
 
     @Sendable private func prepareUploads(
@@ -235,7 +250,10 @@ struct VisitorService: Sendable {
         guard record.isUnverified || token.requester == record.requester.principal else {
             throw WireError.notFound
         }
-        return try access(to: record, for: token.holder, in: token.widget)
+        var next = try access(to: record, for: token.holder, in: token.widget)
+        // Only a JWT renews a signed-in customer's access.
+        if token.requester != nil { next.expiresAt = min(next.expiresAt, token.expiresAt) }
+        return next
     }
 
     func record(_ id: CaseID) async throws -> CaseRecord {
