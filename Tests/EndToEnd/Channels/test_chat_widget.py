@@ -311,7 +311,9 @@ def test_a_chat_follows_its_person_and_nobody_else(node, browser, shop, sam):
     until("the chat is Ann's", lambda: sam.do("show", case)[0]["requester"]["name"] == "Ann Berg")
     expect(ann.settle().box).to_have_value("It works")
     ann.box.press("Enter")
-    phone = Visitor(browser).open(f"{shop.address}/?identity={jwt(key)}")
+    phone = Visitor(browser, has_touch=True, is_mobile=True).open(f"{shop.address}/?identity={jwt(key)}")
+    expect(phone.frame.locator("main")).to_have_class("touched")
+    expect(phone.frame.locator("main")).to_have_css("outline-width", "0px")
     phone.say("My door code is 1234")
     for device in ann, other_tab, phone:
         expect(device.lines).to_have_count(3)

@@ -85,7 +85,7 @@ struct ChatFrame: Component {
         return """
             <header>\(facts.brand.logoImage(alt: ""))<span class="avatar" aria-hidden="true"></span>\
             <div><h1 translate="no">\(company)</h1>\(program)\(now)<p id="later">\(later)</p>\
-            <p id="company" translate="no">\(company)</p></div><p id="number" translate="no"></p>\
+            <p id="company" translate="no">\(company)</p></div>\
             \(button("close", t("Close the chat"), .close, "hidden"))</header>
             """
     }
@@ -174,7 +174,7 @@ struct ChatFrame: Component {
             \(button("by-email", t("Get replies by email"), .mail, "hidden"))\
             \(button("attach", t("Attach files"), .clip, "hidden"))<input id="picker" type="file" multiple hidden>\
             <button id="send" class="round" aria-label="\(t("Send"))">\(ChatIcon.send)</button></form>\
-            <div id="small-print">\(privacy)<button id="end" type="button" aria-controls="ending" aria-expanded="false" hidden>\(t("End chat"))</button></div></footer>
+            <div id="small-print"><small id="number" translate="no"></small>\(privacy)<button id="end" type="button" aria-controls="ending" aria-expanded="false" hidden>\(t("End chat"))</button></div></footer>
             """
     }
 

@@ -25,8 +25,13 @@ export function showAgent(name) {
   document.body.classList.toggle("answered", Boolean(name));
 }
 
-// A phone's keyboard would cover the conversation.
-export const focusComposer = () => (matchMedia("(pointer: coarse)").matches ? find("main") : box).focus();
+// A phone's keyboard would cover the conversation, so that gets the focus instead. Only the Tab key earns it a ring.
+export function focusComposer() {
+  if (!matchMedia("(pointer: coarse)").matches) return box.focus();
+  find("main").classList.add("touched");
+  find("main").focus();
+}
+addEventListener("keydown", ({ key }) => key === "Tab" && find("main").classList.remove("touched"));
 
 export class Chat {
   #outbox = new Outbox(this);
