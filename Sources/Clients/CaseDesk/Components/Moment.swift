@@ -53,6 +53,8 @@ extension Case {
     var waitingSinceMs: Int64? {
         guard [.unassigned, .offered, .toAnswer].contains(stage) else { return nil }
         guard let last = lastMessage else { return createdAtMs }
+        // A rejection need not have a message.
+        if isRejected, !last.customers { return updatedAtMs }
         return last.customers ? last.atMs : stage == .unassigned ? queuedAtMs : nil
     }
 

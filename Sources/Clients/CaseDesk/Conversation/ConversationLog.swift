@@ -136,7 +136,8 @@ struct ConversationLog {
                 let step = Step(entry: entry, text: text)
                 // The customer's verdicts are never folded away.
                 if entry.kind == .survey || entry.action == "reject-solution" {
-                    lines += folded(steps) + folded([step])
+                    lines += folded(steps) + folded([step], mark: mark)
+                    if isFirstUnread { readUpTo = nil }
                     steps = []
                 } else {
                     steps.append(step)
@@ -333,11 +334,11 @@ struct ConversationLog {
     // MARK: Steps
 
     /// Collapses consecutive events into one expandable line.
-    private func folded(_ steps: [Step]) -> [HTML] {
+    private func folded(_ steps: [Step], mark: HTML? = nil) -> [HTML] {
         guard let last = steps.last else { return [] }
         let time = Frame.time(last.entry.atMs)
         guard steps.count > 1 else {
-            return [#"<li class="entry event"><span>\#(last.text) · \#(time)</span></li>"#]
+            return [#"<li class="entry event"\#(mark)><span>\#(last.text) · \#(time)</span></li>"#]
         }
         let all = steps.dropFirst().reduce(steps[0].text) { "\($0) · \($1.text)" as HTML }
         let lines = steps.map { "<li>\($0.text) · \(Frame.time($0.entry.atMs))</li>" as HTML }
