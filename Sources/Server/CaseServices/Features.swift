@@ -90,7 +90,7 @@ package final class Features: Sendable {
         WidgetService(directory: directory).register(in: &router)
         BlockedSenderService(context: context).register(in: &router)
 
-        let desk = DeskService(cases: cases, directory: directory)
+        let desk = DeskService(cases: cases, directory: directory, hints: chats)
         router.unary(CasesMethods.desk, calling: desk.answer)
 
         let absent = AbsentOwners(

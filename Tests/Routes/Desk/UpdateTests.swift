@@ -14,6 +14,9 @@ import Testing
             let caseID = try CaseID(checking: id)
             try await centre.sam.cases.execute(.assignToMe, on: caseID)
             let sam = try await node.signIn("sam")
+            // A visitor who gives no name or address claims nothing.
+            try await sam.visit("/desk/mine/\(id)")
+            sam.see(no: "Unverified")
             let stream = try await sam.follow(["mine"])
 
             /// Returns the bytes of the line's event.
@@ -120,6 +123,39 @@ import Testing
             eva.see("This message was removed.", in: "#log[data-first]")
             eva.see("Note 0", in: "#log")
             check(eva.html, lacks: "Colleague")
+        }
+    }
+
+    @Test func aViewerHearsAtOnceOfAColleagueWhoOpensTheCaseOrTypes() async throws {
+        try await withOffice { office, node in
+            let (eva, sam) = (try await node.signIn("eva"), try await node.signIn("sam"))
+            let stream = try await eva.follow(["mine"])
+            let id = try await office.open("Leaking roof", in: eva)
+            // A viewer is only known once the coordinator answers.
+            try await until("Eva hears of Sam") { () -> Bool in
+                try await eva.reload()
+                try await sam.visit("/desk/all/\(id)")
+                return stream.text.contains("data: back \(id)")
+            }
+            try await sam.post("/cases/\(id)/typing")
+            try await until("Sam types") { stream.text.contains(" is typing…</p>") }
+        }
+    }
+
+    @Test func aRejectionWithoutWordsIsTheFirstUnreadAndMakesTheCustomerWait() async throws {
+        try await withOffice { office, node in
+            let eva = try await node.signIn("eva")
+            let id = try await office.open("Leaking roof")
+            let caseID = try CaseID(checking: id)
+            try await office.eva.cases.execute(
+                .proposeSolution(message: "It is mended."),
+                on: caseID
+            )
+            let kim = try await node.add("kim", .requester) { $0.addresses = ["kim@kund.example"] }
+            try await kim.cases.execute(.rejectSolution(reason: ""), on: caseID)
+            try await eva.visit("/desk/mine/\(id)")
+            eva.see("rejected", in: "#log > [data-unread]")
+            eva.see("waiting", in: "#case-\(id)")
         }
     }
 

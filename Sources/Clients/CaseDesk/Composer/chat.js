@@ -7,7 +7,8 @@ import { fetchWhole } from "../Frame/pending.js";
 // The sender of a typing hint repeats it, and its receiver shows it a little longer.
 const hintMilliseconds = 3000, typingMilliseconds = 5000;
 
-const isLine = field => chatOf(document) && field.name === "text" && field.form === composer() && field.form.elements.kind.value === "reply";
+const isReply = field => field.name === "text" && field.form === composer() && field.form.elements.kind.value === "reply";
+const isLine = field => chatOf(document) && isReply(field);
 
 // Enter sends, and Shift Enter breaks the line. The list of saved replies has had the key before.
 document.addEventListener("keydown", event => {
@@ -19,11 +20,13 @@ document.addEventListener("keydown", event => {
   if (target.value.trim() || filesOf(target.form).length) target.form.requestSubmit(target.form.querySelector("[value=send]"));
 });
 
-// An internal note gives no hint, because the visitor would wait for it.
+// An internal note gives no hint, because the visitor would wait for it. Outside a chat, only colleagues who view the
+// case need one.
 let hinted = {};
 document.addEventListener("input", ({ target }) => {
   const { case: id } = opened(document), at = performance.now();
-  if (!isLine(target) || !target.value || hinted.id === id && at - hinted.at < hintMilliseconds) return;
+  if (!chatOf(document) && !document.querySelector("#readers > *")) return;
+  if (!isReply(target) || !target.value || hinted.id === id && at - hinted.at < hintMilliseconds) return;
   hinted = { id, at };
   // A hint may be lost.
   fetchWhole(`/cases/${id}/typing`, { method: "POST", body: new URLSearchParams() }).catch(() => {});

@@ -86,6 +86,11 @@ struct LiveUpdates: Sendable {
                     var news = ServerEvent("hint", "\(hint.label) \(event.caseIDText)")
                     if hint == .seen, let receipt = await rows.receipt(after: event, session) {
                         news = receipt
+                    } else if hint == .typing, !event.actor.isEmpty {
+                        let words = session.t("\(event.actorName) is typing…")
+                        let line: HTML =
+                            #"<p id="colleague" role="status" data-case="\#(event.caseIDText)">\#(words)</p>"#
+                        news = ServerEvent("colleague", line)
                     }
                     try await writer.write(news.bytes)
                     continue

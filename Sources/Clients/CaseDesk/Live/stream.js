@@ -31,6 +31,7 @@ function take(kind, data) {
   if (kind === "page") return refreshIfLive();
   if (kind === "back") return chatOf(document) && refresh("seen");
   if (kind === "lines") return takeLines(data);
+  if (kind === "colleague") return showColleague(parse(data).body.firstChild);
   if (kind === "presence") return showPresence(data);
   if (kind === "problems") return showProblems(data);
   if (kind === "hint") return takeHint(...data.split(" "));
@@ -47,6 +48,17 @@ function takeHint(hint, id) {
   if (opened(document).case !== id) return;
   if (hint === "typing") document.dispatchEvent(new Event("chat:typing"));
   else refresh(hint === "seen" ? "seen" : "case");
+}
+
+// Says for some seconds that a colleague types a reply. Their browser repeats the hint sooner.
+const colleagueMilliseconds = 5000;
+let colleagueTimer;
+function showColleague(line) {
+  if (line.dataset.case !== opened(document).case) return;
+  const shown = document.querySelector("#colleague");
+  shown ? morph(shown, line) : document.querySelector("#visitor").before(line);
+  clearTimeout(colleagueTimer);
+  colleagueTimer = setTimeout(() => document.querySelector("#colleague")?.remove(), colleagueMilliseconds);
 }
 
 // The row that follows new lines makes a page fetch those that it could not show. Lines without a new version stand for
@@ -118,7 +130,7 @@ function listen(steal) {
     const views = await viewsOfTabs();
     if (isOver) return;
     source = new EventSource(`${ownPath}/events?views=${encodeURIComponent(views.join(" "))}`);
-    for (const kind of ["case", "lines", "count", "page", "presence", "problems", "rings", "hint"]) source.addEventListener(kind, event => tell(kind, event.data));
+    for (const kind of ["case", "colleague", "lines", "count", "page", "presence", "problems", "rings", "hint"]) source.addEventListener(kind, event => tell(kind, event.data));
     source.addEventListener("came", event => alertOf(parseOne(event.data)));
     // Refresh the whole page after a reconnect. The random delay spreads the load from many browsers. A chat can't wait.
     source.onopen = () => {

@@ -17,6 +17,7 @@ struct DeskService: Sendable {
 
     let cases: CasesService
     let directory: DirectoryService
+    let hints: ChatHints
 
     private var context: ServiceContext { cases.context }
     private var lists: ListService { ListService(cases: cases) }
@@ -151,9 +152,12 @@ struct DeskService: Sendable {
             $0.pageSize = UInt32(CasesService.pageMax)
         }
         async let history = reply.part(cases.handler(GetHistory.self), entries)
-        async let viewers = viewers(of: cases.locate(record.idText).0, besides: actor)
+        let id = try cases.locate(record.idText).0
+        async let viewers = viewers(of: id, besides: actor)
         try await addCustomer(of: record, cases: request.customersCases, to: &page, by: actor)
         (page.opened, page.history, page.viewers) = try await (record, history, viewers)
+        // The others fetch an update then, which must not announce them in turn.
+        if !request.isUpdate, !page.viewers.isEmpty { hints.announce(actor.id, at: id) }
         return page
     }
 

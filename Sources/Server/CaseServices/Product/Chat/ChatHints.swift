@@ -34,7 +34,9 @@ final class ChatHints: Sendable {
     func register(in router: inout RPCRouter, _ cases: CasesService) {
         router.unary(CasesMethods.typing) { [self] request, reply in
             inChat(request.caseIDText, cases, reply) { [self] actor, record in
-                if record.status.isLive || record.status == .resolved {
+                if record.isLiveChat || !actor.isVisitor,
+                    record.status.isLive || record.status == .resolved
+                {
                     pass(.typing, of: record, by: actor.isVisitor ? nil : actor.id)
                 }
                 reply.complete(ChatResponse())
@@ -42,13 +44,14 @@ final class ChatHints: Sendable {
         }
         router.unary(CasesMethods.markSeen) { [self] request, reply in
             inChat(request.caseIDText, cases, reply) { [self] actor, record in
+                guard record.isLiveChat else { return reply.complete(ChatResponse()) }
                 markSeen(record, through: request.through, by: actor, reply)
             }
         }
     }
 
-    /// Reads a live chat for its visitor or for staff. For any other case that the caller may see,
-    /// the call succeeds and does nothing, because the chat may just have ended.
+    /// Reads a case for a chat's visitor or for staff. If it is no live chat, the visitor's call
+    /// succeeds and does nothing, because the chat may just have ended.
     private func inChat(
         _ idText: String,
         _ cases: CasesService,
@@ -67,7 +70,7 @@ final class ChatHints: Sendable {
                     guard let record, CaseMachine.maySee(actor, record) else {
                         return reply.fail(RPCStatus(WireError.notFound))
                     }
-                    record.isLiveChat ? body(actor, record) : reply.complete(ChatResponse())
+                    body(actor, record)
                 }
             }
         }
@@ -96,6 +99,14 @@ final class ChatHints: Sendable {
     }
 
     // MARK: Coming and going
+
+    /// Tells the desks of colleagues that `staff` has opened a case.
+    func announce(_ staff: PrincipalID, at id: CaseID) {
+        guard let shard = context.shard(of: id) else { return }
+        context.query(ReadRecord(id), of: shard) { [self] found in
+            if case .success(let record?) = found { pass(.back, of: record, by: staff) }
+        }
+    }
 
     /// Notes that a visitor's watch has begun on this node.
     func watchBegan(_ id: CaseID) {
@@ -128,7 +139,7 @@ final class ChatHints: Sendable {
     /// Keeps a visitor who has moved to another node, or has a tab there, from seeming to leave.
     func receive(_ hint: PassHint) {
         let isHere = visitors.withLock { visitors in
-            if hint.hint == .back { visitors.leaving[hint.id] = nil }
+            if hint.hint == .back, hint.by == nil { visitors.leaving[hint.id] = nil }
             return visitors.watches[hint.id] != nil
         }
         if hint.hint == .left, isHere { passBack(hint.id) }

@@ -43,9 +43,13 @@ extension PassHint: ShardQuery {
     /// Never runs: `ServiceContext.answer` gives the hint to the `HintBoard`.
     func read(_ shard: ShardReader) throws -> [UInt64] { [] }
 
-    /// Whether a watch of `actor` gets this hint. Each side hears only of the other.
-    func isFor(_ actor: Actor) -> Bool {
-        (by == nil ? actor.role != .requester : actor.isVisitor)
-            && outline.isVisible(to: actor, as: id)
+    /// Whether a watch of `actor` gets this hint. Each side of a chat hears of the other. A desk also
+    /// hears that a colleague has opened a case, or types a reply.
+    func isFor(_ actor: Actor, atDesk: Bool) -> Bool {
+        let isAddressed =
+            by == nil
+            ? actor.role != .requester
+            : actor.isVisitor ? hint == .typing : atDesk && actor.id != by
+        return isAddressed && outline.isVisible(to: actor, as: id)
     }
 }

@@ -187,7 +187,8 @@ final class WatchStream: Sendable {
             return
         }
         do throws(WireError) {
-            guard hint.isFor(try context.authenticate(call.context)) else { return }
+            let actor = try context.authenticate(call.context)
+            guard hint.isFor(actor, atDesk: filter.isDesk) else { return }
         } catch {
             return finish(RPCStatus(error))
         }
