@@ -8,11 +8,12 @@ import Testing
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")
             try await node.ctl("reply set Steps --text '**Hi** {first_name} <b>'")
+            try await node.ctl("queue set support --service-level 'first-answer 4h'")
             _ = try await office.open("Wrong invoice", in: eva)
             eva.see(1, of: "#composer rich-text textarea")
             eva.see(1, of: "#ways .send > button")
             eva.see("Send and resolve", in: "#ways .send > details")
-            eva.see("Send later", in: "#ways .send > details")
+            eva.see("SLA target for a response", in: "#ways .send > details .later")
             check(
                 try require(eva.find("#saved li")["data-html"]),
                 has: "<strong>Hi</strong> {first_name} &lt;b&gt;"

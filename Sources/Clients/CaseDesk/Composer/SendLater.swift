@@ -43,10 +43,15 @@ struct SendLater: Component {
         var form = form
         if form["time"].isEmpty { form.values["time"] = ParkTime.morning }
         let label = t("Send later")
+        let due = Frame.time(record.answerDueMs)
+        let target: HTML? =
+            record.answerDueMs > 0
+            ? #"<small class="soon">\#(t.markup("SLA target for a response: \(due)"))</small>"#
+            : nil
         return """
             <details class="move later no-steps"><summary data-command="\(label)" data-key="Alt Enter">\
             \(Icon.clock.html())\(label)<kbd aria-hidden="true">Alt Enter</kbd></summary><div>\(form.field("then", t("After sending"), .select(statuses)))\
-            <div class="choices">\(presets)</div><div class="when">\(form.field("until", t("Another day"), .line("date")))\
+            \(target)<div class="choices">\(presets)</div><div class="when">\(form.field("until", t("Another day"), .line("date")))\
             \(form.field("time", t("Time"), .line("time")))</div><small class="without-script">\(t("Times are in UTC."))</small>\
             \(Frame.hidden("zone", ""))<button name="step" value="\(Choice.typed.rawValue)">\(t("Schedule", context: "verb"))</button>\
             <small>\(t("If the customer writes first, it becomes a draft."))</small></div></details>
