@@ -68,6 +68,8 @@ def test_the_email_shows_what_the_editor_showed(floor, outbox, pictures):
 
     keys.type("Hi **Kim**, not *this*")
     keys.press("Control+z")
+    keys.type(" or so")
+    keys.press("Control+z")
     keys.type(" but ")
     keys.press("Control+i")
     keys.type("that")
@@ -102,10 +104,13 @@ def test_the_email_shows_what_the_editor_showed(floor, outbox, pictures):
     editor.press("Control+z")
     assert editor.evaluate(FORMATTED) == shown
 
+    page.locator("#composer input[type=file]").set_input_files({"name": "manual.txt", "mimeType": "text/plain", "buffer": b"Page 7"})
     eva.settle()
+    height = editor.evaluate("editor => editor.scrollHeight")
     page.reload()
     expect(editor.locator("img")).to_have_js_property("naturalWidth", 1)
     assert editor.evaluate(FORMATTED) == shown
+    assert editor.evaluate("editor => editor.scrollHeight") == height
     pictures(eva, "editor")
     eva.press("Send and keep open")
     expect(page.locator("#pending b")).to_have_text("Kim")
@@ -114,6 +119,7 @@ def test_the_email_shows_what_the_editor_showed(floor, outbox, pictures):
     [picture] = [part for part in email.walk() if part.get_content_type() == "image/png"]
     html = email.get_body("html").get_content()
     assert shown in formats_of(page, html)
+    assert [part.get_payload(decode=True) for part in email.walk() if part.get_filename() == "manual.txt"] == [b"Page 7"]
     assert picture.get_content() == base64.b64decode(PIXEL) and f"cid:{picture['Content-ID'].strip('<>')}" in html
 
 

@@ -63,6 +63,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
 
     # A crash sends nothing, and the text is a draft again.
     eva.write("Never sent.")
+    page.locator("#composer input[type=file]").set_input_files({"name": "bill.txt", "mimeType": "text/plain", "buffer": b"7"})
     eva.press("Send and keep open")
     expect(undo).to_be_visible()
     eva.settle()
@@ -71,6 +72,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     after = eva.context.new_page()
     after.goto(f"{node.address}/desk/mine/{other}")
     expect(after.locator("#composer textarea")).to_have_value("Never sent.")
+    expect(after.locator("#composer .attach")).to_contain_text("bill.txt")
     assert floor.said(other) == ["First this."]
 
 

@@ -1,7 +1,7 @@
 // Moves a scheduled reply, with its attachments, from its card into the composer. See `ScheduledCard`.
 import { takeFile } from "../Editor/pictures.js";
 import { composer, putBack } from "../Frame/drafts.js";
-import { filesOf, showFiles } from "../Frame/files.js";
+import { attach, filesOf } from "../Frame/files.js";
 import { opened, say, show, whileUnderWay } from "../Frame/regions.js";
 import { collect, isAccepted, refused, untilAnswered } from "../Frame/sending.js";
 import { fetchWhole } from "../Frame/pending.js";
@@ -37,9 +37,8 @@ async function edit(form, button) {
   delete form.dataset.underWay;
   if (!isAccepted(result)) return refused(form, result);
   if (opened(document).case === id) show(result.page, form);
-  chosen.push(...files);
+  attach(chosen, files);
   await putBack(`/cases/${id}/reply`, { values });
-  showFiles();
   if (opened(document).case === id) say(button.dataset.advice);
   composer()?.elements.text.focus();
 }

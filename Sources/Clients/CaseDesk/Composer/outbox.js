@@ -7,7 +7,7 @@
 // same idempotency key, and makes any other a draft again.
 import { make, showStrip } from "../Components/strip.js";
 import { draftOf, formNamed, keep, putBack, received, renewKey, restored } from "../Frame/drafts.js";
-import { drop, showFiles } from "../Frame/files.js";
+import { addBack, drop, showFiles } from "../Frame/files.js";
 import { parse } from "../Frame/morph.js";
 import { chatOf, markErrors, opened, refresh, say, show, shownCase, whileUnderWay } from "../Frame/regions.js";
 import { collect, gates, isAccepted, isSilence, isWriting, refused, untilAnswered, upload } from "../Frame/sending.js";
@@ -34,7 +34,7 @@ const markOf = message => `released ${reader} ${message.name}`;
 const hasFiles = sent => sent.files.length + sent.pictures.length > 0;
 const canOutlive = message => message.body && message.body.length <= keepAliveBytesMax;
 const withLock = (name, work) => navigator.locks ? navigator.locks.request(`${reader} ${name}`, work) : work();
-const save = ({ name, target, body, draft, words, place }) => store(name, JSON.stringify({ name, target, body, draft, words, place }));
+const save = ({ name, target, body, draft, words, place, attached }) => store(name, JSON.stringify({ name, target, body, draft, words, place, attached }));
 
 async function discard(message) {
   held.delete(message);
@@ -51,6 +51,7 @@ function messageOf(sent, words, choose) {
   const { form } = sent, { case: id } = form.dataset;
   return {
     name: `outbox ${sent.body.get("key")}`, target: sent.target, draft: draftOf(form), words, sent, choose,
+    attached: [sent.chosen.place, sent.files],
     place: id ? `/desk/${form.elements.view.value}/${id}` : sent.target,
     // A message with files is complete only when they are uploaded.
     body: hasFiles(sent) ? "" : String(sent.body),
@@ -194,7 +195,7 @@ async function giveBack(message, refusal) {
   // Stop a page that is left meanwhile from sending it.
   held.delete(message);
   await putBack(message.target, message.draft);
-  message.sent?.chosen.push(...message.sent.files);
+  addBack(...message.attached);
   await discard(message);
   // Don't take the keyboard away from another text, or the page from a user who has just chosen it.
   const isBusy = !formNamed(message.target) && (!message.sent || isWriting() && document.activeElement.value);
@@ -265,6 +266,7 @@ async function finish(name) {
   const releasedAt = Number(localStorage.getItem(markOf(message)));
   if (Date.now() - releasedAt < repeatMillisecondsMax) return deliver(message);
   await putBack(message.target, message.draft);
+  addBack(...message.attached);
   await discard(message);
   warn(releasedAt ? message.words.unsure : message.words.refused, message);
 }

@@ -1,10 +1,9 @@
 // Keeps the images that stand in messages, from pasting until sending. The text names each as `![…](attachment:NAME)`,
 // and it is uploaded with the message's other files. It is stored like a draft, and goes when no draft names it.
-import { reader, stored, storedNames, storeLarge } from "../Frame/storage.js";
+import { storedLarge, storeLarge } from "../Frame/storage.js";
 
 // A larger image is an attachment.
 const bytesMax = 10 << 20;
-const prefix = "picture ";
 // The `data:` address of each image, by its name. The content security policy allows no `blob:`.
 const sources = new Map();
 
@@ -17,7 +16,7 @@ export function takeSource(source, name) {
   if (!type) return;
   name ??= `image-${String.fromCharCode(...crypto.getRandomValues(new Uint8Array(6)).map(byte => 97 + byte % 26))}.${type.replace("jpeg", "jpg")}`;
   sources.set(name, source);
-  storeLarge(prefix + name, source);
+  storeLarge(name, source);
   return name;
 }
 
@@ -33,7 +32,7 @@ export function namesIn(markdown) {
 
 // Returns the image's address, if this browser has it.
 export async function load(name) {
-  const source = sources.get(name) ?? await stored(prefix + name);
+  const source = sources.get(name) ?? new TextDecoder().decode(await storedLarge(name) ?? undefined);
   if (source) sources.set(name, source);
   return source;
 }
@@ -42,12 +41,3 @@ export async function fileOf(name) {
   const source = await load(name);
   return source && new File([Uint8Array.from(atob(source.split(",")[1]), letter => letter.charCodeAt(0))], name);
 }
-
-async function dropUnused() {
-  const { true: pictures, false: drafts = [] } = Object.groupBy(await storedNames(), name => name.startsWith(prefix));
-  if (!pictures) return;
-  // A draft is JSON, which doubles the backslashes of its text.
-  const used = (await Promise.all(drafts.map(stored))).flatMap(draft => namesIn(draft?.replaceAll("\\\\", "\\") ?? ""));
-  for (const place of pictures) if (![...used, ...sources.keys()].includes(place.slice(prefix.length))) storeLarge(place, null);
-}
-if (reader) dropUnused();

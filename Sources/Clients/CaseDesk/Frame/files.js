@@ -1,25 +1,54 @@
 // Handles attachments (selecting, pasting and dropping files), the file viewer beside the conversation and collapsed
 // quotations.
 import { opened, say } from "./regions.js";
-import { fetchWhole } from "./pending.js";
+import { fetchWhole, track } from "./pending.js";
+import { reader, store, stored, storedLarge, storeLarge } from "./storage.js";
 
 const filesMax = 20, bytesMax = 25 << 20;
 const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
-// The files that the user has selected, keyed by case. They are kept outside the form because another case replaces
-// the form. They are uploaded when the message is sent.
+// The lists of selected files, by their names in storage. They are kept outside the form because another case replaces
+// the form, and stored like its draft. A file is uploaded when its message is sent.
+//
+// A list has its `place` in storage, and the text that is `saved` there once it has loaded. A file is `{ id, name, size }`
+// with the method `arrayBuffer`.
 const chosen = new Map();
 
 // Returns the files selected for a form. Replies, notes and forwarded messages each have their own files.
 export function filesOf(form, kind = form?.elements.kind?.value) {
-  if (!form?.querySelector(".attach")) return [];
-  return listOf(kind ?? (form.elements.to ? "forward" : "reply"));
+  return form?.querySelector(".attach") ? listAt(`files ${form.getAttribute("action")} ${kind ?? ""}`) : [];
 }
 
-function listOf(kind) {
-  const name = `${opened(document).case} ${kind}`;
-  if (!chosen.has(name)) chosen.set(name, []);
-  return chosen.get(name);
+function listAt(place) {
+  if (chosen.has(place)) return chosen.get(place);
+  const files = Object.assign([], { place });
+  chosen.set(place, files);
+  if (reader) track(stored(place).then(text => addBack(place, JSON.parse(files.saved = text || "[]"))));
+  return files;
+}
+
+// Puts files back that have been in the list, perhaps on an earlier page.
+export function addBack(place, earlier) {
+  const files = listAt(place), missing = earlier.filter(({ id }) => !files.some(file => file.id === id));
+  files.unshift(...missing.map(file => ({ arrayBuffer: () => storedLarge(file.id), ...file })));
+  showFiles();
+}
+
+export function attach(files, added) {
+  for (const file of added) {
+    const id = `file-${crypto.getRandomValues(new Uint32Array(2)).join("-")}`;
+    const own = Object.defineProperty({ id, name: file.name, size: file.size, arrayBuffer: () => file.arrayBuffer() }, "isUnsaved", { value: true, writable: true });
+    files.push(own);
+    // A file that can't be read is refused when it is sent.
+    track(file.arrayBuffer().then(bytes => storeLarge(id, bytes)).then(isSaved => { own.isUnsaved = !isSaved; }, () => {}));
+  }
+  showFiles();
+}
+
+function save(files) {
+  const text = JSON.stringify(files);
+  if (files.saved && files.saved !== text) store(files.place, files.length ? text : null);
+  files.saved &&= text;
 }
 
 export function showFiles() {
@@ -31,6 +60,7 @@ export function showFiles() {
     })));
     if (form.elements.text) form.elements.text.required = !files.length;
   }
+  chosen.forEach(save);
 }
 
 document.addEventListener("page:updated", showFiles);
@@ -46,8 +76,7 @@ function add(event, added = []) {
   event.preventDefault();
   const files = filesOf(place.closest("form")), all = [...files, ...added];
   if (all.length > filesMax || all.reduce((sum, file) => sum + file.size, 0) > bytesMax) return say(place.dataset.limit);
-  files.push(...added);
-  showFiles();
+  attach(files, added);
 }
 
 addEventListener("change", event => {
@@ -61,8 +90,8 @@ addEventListener("paste", event => event.clipboardData.getData("text") || add(ev
 addEventListener("reset", ({ target }) => drop(filesOf(target), filesOf(target)));
 addEventListener("dragover", event => event.dataTransfer.types.includes("Files") && event.preventDefault());
 addEventListener("drop", event => add(event, event.dataTransfer.files));
-// Warn before leaving the page if files are selected, because drafts save only text.
-addEventListener("beforeunload", event => { if ([...chosen.values()].flat().length) event.preventDefault(); });
+// Warn before leaving the page if a file is not in storage: that needs HTTPS, and room.
+addEventListener("beforeunload", event => { if ([...chosen.values()].flat().some(file => file.isUnsaved)) event.preventDefault(); });
 
 addEventListener("click", event => {
   const link = event.target.closest("[data-beside]");

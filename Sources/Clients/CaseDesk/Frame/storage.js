@@ -53,8 +53,21 @@ export function store(name, text) {
   return storing;
 }
 
-// Like `store`, for a text that is too large for sessionStorage. If it can't be saved, only this page has it.
-export const storeLarge = (name, text) => secret && track(seal(name, text)).catch(() => {});
+const largePrefix = "large ";
+
+// Saves the bytes of a file, for as long as a stored text has its name. Returns false if they can't be saved.
+export const storeLarge = async (name, bytes) => Boolean(secret) && await track(seal(largePrefix + name, bytes)).then(() => true, () => false);
+export const storedLarge = name => unseal(largePrefix + name);
+
+async function dropUnusedLarge() {
+  const { true: large, false: others = [] } = Object.groupBy(await storedNames(), name => name.startsWith(largePrefix));
+  const texts = large && (await Promise.all(others.map(stored))).join();
+  for (const place of large ?? []) {
+    // A text may have the name percent-encoded.
+    const name = place.slice(largePrefix.length).match(/^[\w.-]*/)[0];
+    if (!texts.includes(name)) await seal(place, null);
+  }
+}
 
 async function storeAll() {
   while (unstored.size) {
@@ -86,19 +99,24 @@ async function seal(name, text) {
   const place = `${reader} ${name}`;
   if (text === null) return inStore("readwrite", drafts => drafts.delete(place));
   const iv = crypto.getRandomValues(new Uint8Array(12));
-  const sealed = await crypto.subtle.encrypt({ name: "AES-GCM", iv }, await secret, new TextEncoder().encode(text));
+  const sealed = await crypto.subtle.encrypt({ name: "AES-GCM", iv }, await secret, typeof text === "string" ? new TextEncoder().encode(text) : text);
   return inStore("readwrite", drafts => drafts.put({ iv, sealed, at: Date.now() }, place));
 }
 
 // Returns the text, or a falsy value if there is none.
 export async function stored(name) {
   const own = sessionStorage.getItem(windowName(name));
-  if (own !== null || !secret) return own;
+  if (own !== null) return own;
+  const bytes = await unseal(name);
+  return bytes && new TextDecoder().decode(bytes);
+}
+
+async function unseal(name) {
+  if (!secret) return null;
   try {
     const found = await inStore("readonly", drafts => drafts.get(`${reader} ${name}`));
     if (!found) return null;
-    const text = await crypto.subtle.decrypt({ name: "AES-GCM", iv: found.iv }, await secret, found.sealed);
-    return new TextDecoder().decode(text);
+    return await crypto.subtle.decrypt({ name: "AES-GCM", iv: found.iv }, await secret, found.sealed);
   } catch {
     // The draft cannot be decrypted: it predates a cluster restore, which changes all users' keys.
     return null;
@@ -121,4 +139,6 @@ if (reader) {
   dropOld().catch(() => {});
   // Finish the writes that were interrupted when the user left the previous page.
   for (const name of ownNames()) store(name, sessionStorage.getItem(windowName(name)) || null);
+  dropUnusedLarge();
+  setInterval(dropUnusedLarge, 3_600_000);
 }
