@@ -1,3 +1,4 @@
+import CaseAPI
 import Translations
 
 extension Language {
@@ -5,4 +6,9 @@ extension Language {
     package var ratingWords: [String] {
         [self("Very bad"), self("Bad"), self("Okay"), self("Good"), self("Very good")]
     }
+}
+
+extension Survey {
+    /// True for "Very bad" and "Bad".
+    package var isBad: Bool { rating <= 2 }
 }

@@ -126,6 +126,8 @@ import Testing
                 return link
             }
             let (kim, bad) = (Session(node), try await resolve("Try the switch.", choosing: "Bad"))
+            let eva = try await node.signIn("eva")
+            let stream = try await eva.follow(["mine"])
             try await kim.open(link: bad)
             check(try kim.find("[name=rating][checked]").value, is: "2")
             check(try await office.shown(id)["survey"], is: .null)
@@ -136,9 +138,15 @@ import Testing
                 try await office.shown(id).pick("status", "survey"),
                 is: ["resolved", ["rating": 1, "text": "Slow"]]
             )
-            kim.see("Yes, this solved it", in: "#answer")
+            kim.see(["No, I still need help", "Yes, this solved it"], in: ".pairs button")
+            try await until("the owner is told") { stream.text.contains("<b>Bad rating</b>") }
+            try await eva.visit("/desk/resolved")
+            eva.see("Bad rating", in: "#case-\(id)")
             try await kim.press("No, I still need help")
-            try await kim.open(link: bad)
+            kim.see("Your case is open again", in: "#answer")
+            try await kim.open(link: bad.replacing("/case/", with: "/sv/case/"))
+            kim.see("Ditt ärende är öppet igen", in: "#answer")
+            try await kim.open(link: bad.replacing("/case/", with: "/en/case/"))
             kim.see("You can rate it once it is resolved.", in: "#answer")
 
             try await kim.open(link: resolve("A new bulb.", choosing: "Very good"))

@@ -10,8 +10,8 @@ final class Session {
     let node: TestNode
     var language: String
     var cookies: [String: String] = [:]
-    /// The cookies that are only for one path and those below it, as `name=value` by that path.
-    private var scopedCookies: [String: String] = [:]
+    /// The cookies that are only for one path and those below it, by that path and their name.
+    private var scopedCookies: [String: [String: String]] = [:]
     /// The seconds for which each cookie was last set.
     var cookieLifetimes: [String: Int] = [:]
     /// The headers that a proxy adds to every request.
@@ -88,7 +88,7 @@ final class Session {
         let target = String(target.prefix { $0 != "#" }.trimmingPrefix(/https?:\/\/[^\/]*/))
         address = target.isEmpty ? address : target.hasPrefix("?") ? path + target : target
         let scoped = scopedCookies.filter { "\(path)/".hasPrefix("\($0.key)/") }.map(\.value)
-        let jar: [String] = scoped + cookies.map { "\($0)=\($1)" }
+        let jar: [String] = (scoped + [cookies]).flatMap { found in found.map { "\($0)=\($1)" } }
         let usual = [
             "Accept-Language": language, "Sec-Fetch-Site": "same-origin",
             "Cookie": jar.joined(separator: "; "),
@@ -102,7 +102,7 @@ final class Session {
             cookieLifetimes[name] = cookie.firstMatch(of: /Max-Age=(\d+)/).flatMap { Int($0.1) }
             let isRemoval = cookieLifetimes[name] == 0
             if let scope = cookie.firstMatch(of: #/Path=(\/[^;]+)/#) {
-                scopedCookies[String(scope.1)] = isRemoval ? nil : "\(name)=\(value)"
+                scopedCookies[String(scope.1), default: [:]][name] = isRemoval ? nil : value
             } else {
                 cookies[name] = isRemoval ? nil : value
             }

@@ -151,7 +151,7 @@ struct HelpPage {
             title: title,
             head: "\(Self.assets.styleLink)\(head)",
             """
-            <header><p>\(card.mark) · <a href="\(HelpLink.home)">\(t("Help center"))</a></p>\
+            <header><p>\(card.mark) <a href="\(HelpLink.home)">\(t("Help center"))</a></p>\
             <h1\(titleAttributes)>\(title)</h1></header>\(field)\(content)\(contact)
             """,
             status: status,

@@ -10,15 +10,10 @@ extension DeskRoutes {
         let choices: [EmailChoice?] = [nil] + EmailChoice.all.map { Optional($0) }
         for choice in choices {
             let path = choice?.path ?? "/case"
-            router.get(RouterPath(path)) { request, _ in
-                let t = language(of: request)
-                return html(
-                    CaseLinkPage(frame: await publicFrame(t), path: path, form: Form(t)).html
-                )
+            addCaseLink(to: router, at: path, choice, in: nil)
+            for language in Language.all {
+                addCaseLink(to: router, at: "/\(language.code)\(path)", choice, in: language)
             }
-            // A mail scanner would report the link as broken.
-            router.head(RouterPath(path)) { _, _ in Response(status: .ok) }
-            publicForm(router, path) { try await openCaseLink($0, at: path, choice) }
         }
         router.post("my/:case/signout") { request, context in
             try await anonymous(request) { _ in
@@ -27,6 +22,24 @@ extension DeskRoutes {
                 guard let link else { return try await signOut(sessionToken(of: request)) }
                 return try await signOut(link, onlyCase: caseID)
             }
+        }
+    }
+
+    /// `emailed` is the language that the link names. It comes before the browser's.
+    private func addCaseLink(
+        to router: DeskRouter,
+        at path: String,
+        _ choice: EmailChoice?,
+        in emailed: Language?
+    ) {
+        router.get(RouterPath(path)) { request, _ in
+            let t = emailed ?? language(of: request)
+            return html(CaseLinkPage(frame: await publicFrame(t), path: path, form: Form(t)).html)
+        }
+        // A mail scanner would report the link as broken.
+        router.head(RouterPath(path)) { _, _ in Response(status: .ok) }
+        publicForm(router, path) { form in
+            try await openCaseLink(Form(emailed ?? form.t, form.values), at: path, choice, emailed)
         }
     }
 
@@ -56,7 +69,8 @@ extension DeskRoutes {
     private func openCaseLink(
         _ submitted: Form,
         at path: String,
-        _ choice: EmailChoice?
+        _ choice: EmailChoice?,
+        _ emailed: Language?
     ) async throws -> Response {
         var form = submitted
         let t = form.t
@@ -77,6 +91,17 @@ extension DeskRoutes {
                     until: session.expiresAtMs,
                     in: &response
                 )
+                if let emailed {
+                    let cookie = try Cookie.validated(
+                        name: Session.languageCookieName,
+                        value: emailed.code,
+                        path: "/my/\(caseID)",
+                        secure: isSecure,
+                        httpOnly: true,
+                        sameSite: .lax
+                    )
+                    response.setCookie(cookie)
+                }
                 return response
             }
         } catch let error as CaseClientError {

@@ -57,7 +57,9 @@ struct CustomerCasePage: Component {
     /// Names the owner once they have written to the customer.
     private var owner: HTML? {
         let last = entries.last { $0.kind == .comment && $0.actor == record.owner }
-        guard !record.hasEnded, let last, last.role != .aiAgent else { return nil }
+        guard !record.hasEnded, record.status != .resolved, let last, last.role != .aiAgent else {
+            return nil
+        }
         return "<span>\(t.markup("\(Self.name(of: last)) is looking after your case"))</span>"
     }
 
@@ -152,7 +154,7 @@ struct CustomerCasePage: Component {
             "comment",
             #"class="composer write" data-live data-case="\#(record.id)""#,
             """
-            \(unverifiedNotice)\(question)\(handOverNotice)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
+            \(unverifiedNotice)\(reopenedNotice)\(question)\(handOverNotice)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
             <footer><button class="primary">\(t("Send"))</button></footer>\(MessageBody.filePicker(t, takesPhotos: true))
             """
         )
@@ -164,6 +166,20 @@ struct CustomerCasePage: Component {
             entries.last(where: { $0.kind == .comment && $0.isByStaff })?.role == .aiAgent
         else { return nil }
         return #"<p class="ask-you" role="status">\#(t("A person will answer you."))</p>"#
+    }
+
+    /// Confirms "No, I still need help", until the next message of ours.
+    private var reopenedNotice: HTML? {
+        let last = entries.last {
+            $0.action == "reject-solution" || $0.kind == .comment && $0.isByStaff
+        }
+        guard last?.action == "reject-solution", [.new, .assigned, .open].contains(record.status),
+            handOverNotice == nil
+        else { return nil }
+        let words = t(
+            "Thank you for telling us. Your case is open again, and we will get back to you."
+        )
+        return #"<p class="ask-you" role="status">\#(words)</p>"#
     }
 
     private var unverifiedNotice: HTML? {
@@ -206,7 +222,7 @@ struct CustomerCasePage: Component {
         let heading =
             isSolved
             ? t("Good to hear! Confirm below, and we close the case.")
-            : t("Sorry about that. Confirm below, and we continue.")
+            : t("Sorry about that. Let us know, and we will take another look.")
         let prompt =
             isSolved ? t("Anything to add? (optional)") : t("What is still wrong? (optional)")
         return form(
@@ -226,14 +242,17 @@ struct CustomerCasePage: Component {
         else { return nil }
         let reject: HTML =
             #"<button formaction="\#(path)/reject-solution">\#(t("No, I still need help"))</button>"#
+        let accept: HTML =
+            #"<button formaction="\#(path)/accept-solution">\#(Icon.check.html())\#(t("Yes, this solved it"))</button>"#
+        // The first button is the highlighted one.
+        var buttons = mayReject ? [accept, reject] : [accept]
+        if record.survey?.isBad == true { buttons.reverse() }
         let closes: HTML? =
             record.status == .resolved && record.dueAtMs > 0
             ? "<small>\(t.markup("If we do not hear from you, the case closes by itself: \(Frame.time(record.dueAtMs))"))</small>"
             : nil
         return """
-            <section class="ask-you"><h2>\(t("Did this solve your problem?"))</h2><div class="pairs">\
-            <button formaction="\(path)/accept-solution">\(Icon.check.html())\(t("Yes, this solved it"))</button>\
-            \(mayReject ? reject : nil)</div>\(closes)</section>
+            <section class="ask-you"><h2>\(t("Did this solve your problem?"))</h2><div class="pairs">\(buttons)</div>\(closes)</section>
             """
     }
 

@@ -68,7 +68,9 @@ struct DeskRoutes: Sendable {
     // MARK: Sessions
 
     func language(of request: Request) -> Language {
-        .accepted(request.headers[.acceptLanguage]) ?? .english
+        let code = request.cookies[Session.languageCookieName]?.value
+        let emailed = code.flatMap { Language.named($0) }
+        return emailed ?? Language.accepted(request.headers[.acceptLanguage]) ?? .english
     }
 
     typealias Page =

@@ -29,6 +29,9 @@ struct Session: Sendable {
     /// the cookie, but browsers accept it only over HTTPS.
     static func cookieName(isSecure: Bool) -> String { isSecure ? "__Host-session" : "session" }
 
+    /// The cookie with the language of the email whose link has opened a case.
+    static let languageCookieName = "link-language"
+
     /// Returns the name of the cookie that the link in an email sets.
     static func linkCookieName(isSecure: Bool) -> String { isSecure ? "__Secure-link" : "link" }
 

@@ -101,6 +101,8 @@ struct CaseRow {
             isOwners || record.owner.isEmpty
             ? nil
             : #"<span role="img" aria-label="\#(assigned)" title="\#(assigned)">\#(Frame.face(record.ownerName, isOurs: true))</span>"#
+        let rating: HTML? =
+            record.survey?.isBad == true ? #"<span class="late">\#(t("Bad rating"))</span>"# : nil
         let count = Int(record.callCount)
         var calls: HTML? =
             count > 1 ? "<span>\(t("\(count) call", "\(count) calls", count: count))</span>" : nil
@@ -109,7 +111,7 @@ struct CaseRow {
             calls = #"<span class="soon">\#(t("Call back"))</span>"#
         }
         return
-            #"<span class="marks">\#(record.unverifiedMark(t))\#(calls)\#(ScheduledCard.mark(of: record, t))\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
+            #"<span class="marks">\#(record.unverifiedMark(t))\#(calls)\#(ScheduledCard.mark(of: record, t))\#(rating)\#(priority)\#(alert)\#(escalated)\#(owner)</span>"#
     }
 
     private var due: HTML {

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseLabels
 import Hummingbird
 import NIOCore
 import Primitives
@@ -206,6 +207,10 @@ struct LiveUpdates: Sendable {
                 rows.record(event.caseIDText)?.mention(of: me.name)?.atMs == event.atMs
             {
                 found[event.caseIDText] = t("You were mentioned")
+            } else if event.action == "submit-survey" {
+                let record = rows.record(event.caseIDText)
+                guard record?.owner == me.name, record?.survey?.isBad == true else { continue }
+                found[event.caseIDText] = t("Bad rating")
             } else if event.needsYourHelp, event.before?.needsYourHelp == false {
                 found[event.caseIDText] = t("Supervisor alert")
             } else if event.owner == me.name {

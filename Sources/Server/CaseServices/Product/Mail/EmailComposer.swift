@@ -156,7 +156,7 @@ struct EmailComposer {
         let articles = message.offered.compactMap { state.article($0) }.filter(\.isSendable)
         guard !articles.isEmpty else { return [] }
         var blocks: [EmailLayout.Block] = [
-            .plain(t("A person will reply to you. Meanwhile, an AI agent suggests these articles:"))
+            .plain(t("A person will reply to you. Meanwhile, an AI agent suggests:"))
         ]
         for article in articles {
             let url = HelpLink.url(of: article.name, at: site)
@@ -165,8 +165,8 @@ struct EmailComposer {
         }
         guard !link.isEmpty else { return blocks }
         return blocks + [
-            .plain(t("If one of them solved your problem, you can close your case:")),
-            .buttons([.init(t("This solved it"), choiceLink("works"))]),
+            .plain(t("If that solved your problem, you can close your case:")),
+            .buttons([.init(t("This solved it"), pageLink("/works"))]),
         ]
     }
 
@@ -185,14 +185,14 @@ struct EmailComposer {
             blocks += [
                 .heading(t("Did this solve your problem?")),
                 .buttons([
-                    .init(t("Yes, this solved it"), choiceLink("works")),
-                    .init(t("No, I still need help"), choiceLink("fails")),
+                    .init(t("Yes, this solved it"), pageLink("/works")),
+                    .init(t("No, I still need help"), pageLink("/fails")),
                 ]),
             ]
             if isAsking { blocks += rating }
         } else if !link.isEmpty {
-            let view = EmailLayout.Button(t("View your case"), link)
-            blocks.append(message.isAutomatic ? .buttons([view]) : .link(view))
+            let view = EmailLayout.Button(t("View your case"), pageLink())
+            blocks.append(message.isAutomatic && offer.isEmpty ? .buttons([view]) : .link(view))
         }
         guard message.solves else {
             guard record.isLiveChat, message.isForCustomer else { return blocks }
@@ -206,14 +206,17 @@ struct EmailComposer {
 
     private var rating: [EmailLayout.Block] {
         let choices = t.ratingWords.enumerated().map { index, word in
-            EmailLayout.Button(word, choiceLink("rate/\(index + 1)"))
+            EmailLayout.Button(word, pageLink("/rate/\(index + 1)"))
         }
         return [.heading(t("How did we do?")), .rating(choices)]
     }
 
-    /// The link to the case's page with a choice made, which the customer confirms there.
-    private func choiceLink(_ choice: String) -> String {
-        link.replacing("/case#", with: "/case/\(choice)#")
+    /// The link to the case's page, in the email's language if the pages have it. The customer
+    /// confirms a `choice` there.
+    private func pageLink(_ choice: String = "") -> String {
+        let isTranslated = t != .english && Language.named(t.code) != nil
+        let prefix = isTranslated ? "/\(t.code)" : ""
+        return link.replacing("/case#", with: "\(prefix)/case\(choice)#")
     }
 
     /// The last full day on which a reply reopens the case, in the cluster's time zone. Nil if the

@@ -125,9 +125,9 @@ import Testing
             let day = Date(timeIntervalSinceNow: 6 * 86_400).ISO8601Format().prefix(10).suffix(2)
             for words in [
                 "Löste det här ditt problem?",
-                "Ja, det löste problemet:\nhttps://desk.example.com/case/works#ccl_",
-                "Nej, jag behöver fortfarande hjälp:\nhttps://desk.example.com/case/fails#ccl_",
-                "Mycket dåligt:\nhttps://desk.example.com/case/rate/1#ccl_",
+                "Ja, det löste problemet:\nhttps://desk.example.com/sv/case/works#ccl_",
+                "Nej, jag behöver fortfarande hjälp:\nhttps://desk.example.com/sv/case/fails#ccl_",
+                "Mycket dåligt:\nhttps://desk.example.com/sv/case/rate/1#ccl_",
                 "svara senast den \(day.trimmingPrefix("0")) ",
             ] {
                 #expect(answer.text.contains(words), "\(answer.text)")
@@ -285,7 +285,7 @@ import Testing
             #expect(mail.automatic == .autoReply)
             #expect(mail.text.hasPrefix("Byt glödlampan."))
             #expect(mail.text.contains("skrivet av en AI-agent, inte av en människa"))
-            #expect(mail.text.contains("https://desk.example.com/case/works#"))
+            #expect(mail.text.contains("https://desk.example.com/sv/case/works#"))
             // The mail has a return address, so that a bounce reaches the case.
             #expect(
                 scene.relay.commands.contains { $0.hasPrefix("MAIL FROM:<help+") }
@@ -302,7 +302,9 @@ import Testing
             let mail = try scene.mails()
                 .first { $0.fullText.contains(made.caseIDText) }
             let words = try #require(mail).text.split(whereSeparator: \.isWhitespace)
-            let link = try #require(words.last { $0.hasPrefix("https://desk.example.com/case#") })
+            let link = try #require(
+                words.last { $0.hasPrefix("https://desk.example.com/sv/case#") }
+            )
             let code = String(link.drop { $0 != "#" }.dropFirst())
             let opened = try await scene.node.call(DirectoryMethods.signIn, token: code)
             let token = opened.secret
