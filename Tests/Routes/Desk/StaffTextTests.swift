@@ -126,6 +126,18 @@ import Testing
             try await eva.visit("/email/frame?kind=acknowledgement")
             eva.see(["Tallvik"], in: "p > em")
             eva.see(no: "**")
+            let admin = try await node.signIn("admin")
+            for path in ["/settings/audit", "/welcome"] {
+                try await admin.visit(path)
+                admin.see("{agent} at {company}", in: "main")
+            }
+
+            try await eva.visit("/profile")
+            try await eva.submit(["signature": "Bye, {foo}"])
+            eva.see("{foo} is not a known placeholder.", in: "#field-signature-error")
+            for command in ["settings set signature", "queue set support --signature"] {
+                try await node.ctl("\(command) {foo}", refuses: "unknown placeholder {foo}")
+            }
         }
     }
 

@@ -46,6 +46,7 @@ extension DeskRoutes {
         request.language = changed("language")
         var form = given
         if request.displayName != nil { _ = form.required("name") }
+        _ = TextControl.signature.stored(from: &form, named: "signature")
         do throws(CaseClientError) {
             if form.isValid {
                 let options = CaseCallOptions(idempotencyKey: form["key"], token: session.token)

@@ -1,5 +1,6 @@
 import CaseClient
 import CaseLabels
+import CommonMark
 import Translations
 import WebPages
 
@@ -149,8 +150,8 @@ struct ChecklistPage {
                 [settings["signature"] ?? ""] + data.queues.map(\.signature) + [
                     settings["sender-name"] ?? ""
                 ]
-            let lines = all.first { !$0.isEmpty }?.split(separator: "\n") ?? []
-            return box(.texts, SettingsPage.name(lines.joined(separator: " ")), .email)
+            let words = Markdown(message: all.first { !$0.isEmpty } ?? "").excerpt()
+            return box(.texts, SettingsPage.name(words), .email)
         case .publicAddress:
             return box(.link, SettingsPage.name(settings["desk-address"] ?? ""), .general)
         case .hours:

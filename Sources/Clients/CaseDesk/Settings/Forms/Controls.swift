@@ -1,4 +1,5 @@
 import CaseDirectory
+import CommonMark
 import Translations
 import WebPages
 
@@ -61,6 +62,10 @@ struct TextControl: Control {
         var field = field
         (field.kind, field.isRequired, field.attributes) = (kind, isRequired, attributes)
         return field.html
+    }
+
+    func words(for stored: String, _ t: Language) -> String {
+        if case .richText = kind { Markdown(message: stored).plainText() } else { stored }
     }
 }
 

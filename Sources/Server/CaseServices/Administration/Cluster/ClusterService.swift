@@ -242,6 +242,9 @@ package struct ClusterService: Sendable {
     ) throws(WireError) -> SystemCommand {
         for pair in pairs {
             guard !pair.name.isEmpty else { throw WireError.invalid("name", "is required") }
+            if pair.name == "signature" || pair.name == "sender-name" {
+                try EmailNames.check(pair.value, field: pair.name)
+            }
             if pair.name == "language", !pair.value.isEmpty, Language.named(pair.value) == nil {
                 let codes = Language.all.map(\.code).joined(separator: ", ")
                 throw WireError.invalid("language", "takes one of \(codes)")

@@ -31,6 +31,7 @@ extension DirectoryService {
         guard actor.role.hasTeams || actor.role == .admin else {
             throw .forbidden(actor.role, needs: "an agent, a supervisor, a reviewer or an admin")
         }
+        try EmailNames.check(request.signature ?? "", field: "signature")
         var preferences = Preferences(signature: request.signature)
         if let name = request.displayName {
             // A wide or otherwise styled letter would pass for the plain one.

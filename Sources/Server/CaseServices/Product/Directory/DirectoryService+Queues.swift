@@ -30,6 +30,7 @@ extension DirectoryService {
         guard let absentTime else {
             throw WireError.invalid("queue.absent_time", "must be like 30m or 2h")
         }
+        try EmailNames.check(found.signature, field: "queue.signature")
         return .putQueue(
             WorkQueue(
                 id: QueueID(try named(found.name, "queue.name")),

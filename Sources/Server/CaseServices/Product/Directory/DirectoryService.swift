@@ -189,6 +189,7 @@ struct DirectoryService: Sendable {
             }
             contacts.append(uri)
         }
+        try EmailNames.check(found.signature, field: "principal.signature")
         return .putPrincipal(
             DirectoryEntry(
                 id: PrincipalID(try named(found.name, "principal.name")),

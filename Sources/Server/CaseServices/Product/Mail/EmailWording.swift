@@ -98,6 +98,16 @@ struct EmailNames {
     var company: String
     var queue: String
 
+    /// Refuses a template with a word in braces that customers would get as it is written.
+    static func check(_ template: String, field: String) throws(WireError) {
+        let unknown = /\{(?!(?:agent|company|queue)\})[\w\-]{1,40}\}/
+        guard let found = template.firstMatch(of: unknown) else { return }
+        throw .invalid(
+            field,
+            "has the unknown placeholder \(found.output): use {agent}, {company} or {queue}"
+        )
+    }
+
     /// The name in From. `template` is the setting `sender-name`.
     func sender(_ template: String, _ t: Language) -> String {
         let isPersonal = template.isEmpty || template.contains("{agent}")
