@@ -69,7 +69,8 @@ struct PreferencesPage: Component {
             .select([("", t("Automatic"))] + languages),
             hint: t(
                 "For your desk in every browser, and for emails to you. With Automatic, the desk follows your browser and emails the company's language."
-            )
+            ),
+            attributes: #"translate="no""#
         )
         return "\(name)\(session.ownsCases ? signature.html : nil)\(language)"
     }
