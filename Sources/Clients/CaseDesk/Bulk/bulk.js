@@ -3,7 +3,7 @@
 // The server keeps nothing between two requests. A request that gets no response is repeated, on whichever node, and
 // the form's key makes that safe.
 import { restore } from "../Frame/drafts.js";
-import { say } from "../Frame/regions.js";
+import { say } from "../Frame/updates.js";
 import { untilAnswered } from "../Frame/sending.js";
 import { store } from "../Frame/storage.js";
 import { selected, unselect } from "./selection.js";

@@ -2,7 +2,7 @@ import WebPages
 
 /// The dark strip below the list: it says what a step did, and offers the opposite step.
 ///
-/// A page renders it anywhere. `strip.js` moves it out of the page's regions, so that it stays while
+/// A page renders it anywhere. `strip.js` moves it out of the page's panes, so that it stays while
 /// the next case opens, and removes it after ten seconds.
 struct Strip: Component {
     /// A form that posts `fields` to `action`. Its key is Z.

@@ -1,7 +1,7 @@
 // Makes the composer of a live chat work as a chat's does. See `Composer.chat` and `VisitorStatus`.
 import { composer } from "../Frame/drafts.js";
 import { filesOf } from "../Frame/files.js";
-import { chatOf, opened } from "../Frame/regions.js";
+import { chatOf, opened } from "../Frame/updates.js";
 import { fetchWhole } from "../Frame/pending.js";
 
 // The sender of a typing hint repeats it, and its receiver shows it a little longer.

@@ -3,7 +3,7 @@
 import { make } from "../Components/strip.js";
 import { composer, isBegun } from "../Frame/drafts.js";
 import { filesOf } from "../Frame/files.js";
-import { chatOf, say } from "../Frame/regions.js";
+import { chatOf, say } from "../Frame/updates.js";
 import { addSteps, labelsOf } from "./macros.js";
 import { fetchWhole } from "../Frame/pending.js";
 

@@ -2,7 +2,7 @@
 import { takeFile } from "../Editor/pictures.js";
 import { composer, putBack } from "../Frame/drafts.js";
 import { attach, filesOf } from "../Frame/files.js";
-import { opened, say, show, whileUnderWay } from "../Frame/regions.js";
+import { opened, say, show, whileUnderWay } from "../Frame/updates.js";
 import { collect, isAccepted, refused, untilAnswered } from "../Frame/sending.js";
 import { fetchWhole } from "../Frame/pending.js";
 

@@ -9,7 +9,7 @@ import { make, showStrip } from "../Components/strip.js";
 import { draftOf, formNamed, keep, putBack, received, renewKey, restored } from "../Frame/drafts.js";
 import { addBack, drop, showFiles } from "../Frame/files.js";
 import { parse } from "../Frame/morph.js";
-import { chatOf, markErrors, opened, refresh, say, show, shownCase, whileUnderWay } from "../Frame/regions.js";
+import { chatOf, markErrors, opened, refresh, say, show, shownCase, whileUnderWay } from "../Frame/updates.js";
 import { collect, gates, isAccepted, isSilence, isWriting, refused, untilAnswered, upload } from "../Frame/sending.js";
 import { reader, store, stored, storedNames } from "../Frame/storage.js";
 import { visit } from "../Frame/visits.js";

@@ -5,7 +5,7 @@ import WebPages
 
 /// The part of a case that a browser shows already, so that an update can leave it out.
 ///
-/// `regions.js` sends it in the header `Desk-Shown`, which a browser repeats after a form's redirect.
+/// `updates.js` sends it in the header `Desk-Shown`, which a browser repeats after a form's redirect.
 struct ShownCase: Sendable {
     /// The case's version on the screen.
     let version: UInt64

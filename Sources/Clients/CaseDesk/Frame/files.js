@@ -1,6 +1,6 @@
 // Handles attachments (selecting, pasting and dropping files), the file viewer beside the conversation and collapsed
 // quotations.
-import { opened, say } from "./regions.js";
+import { opened, say } from "./updates.js";
 import { fetchWhole, track } from "./pending.js";
 import { reader, store, stored, storedLarge, storeLarge } from "./storage.js";
 

@@ -5,7 +5,7 @@ import { nextCase } from "../Inbox/list.js";
 import { drop, filesOf } from "./files.js";
 import { composer, keep, received, renewKey, textOf } from "./drafts.js";
 import { parse } from "./morph.js";
-import { markErrors, pause, refresh, say, show, shownCase, whileUnderWay } from "./regions.js";
+import { markErrors, pause, refresh, say, show, shownCase, whileUnderWay } from "./updates.js";
 import { arrive, visit } from "./visits.js";
 import { fetchWhole, ownPath } from "./pending.js";
 

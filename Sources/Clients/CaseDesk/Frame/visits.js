@@ -7,7 +7,7 @@ import { writeTitle } from "../Navigation/alerts.js";
 import { takeStrip } from "../Components/strip.js";
 import { restore, showKept } from "./drafts.js";
 import { morph, parse } from "./morph.js";
-import { opened, showLatest, whileUnderWay } from "./regions.js";
+import { opened, showLatest, whileUnderWay } from "./updates.js";
 import { writeTimes } from "./times.js";
 import { fetchWhole } from "./pending.js";
 

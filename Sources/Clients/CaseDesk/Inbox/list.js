@@ -1,7 +1,7 @@
 // Updates the case list without disturbing the user. No row moves while the user is in the list, and new cases of others
 // wait behind a button.
 import { morph, parse } from "../Frame/morph.js";
-import { opened, refresh } from "../Frame/regions.js";
+import { opened, refresh } from "../Frame/updates.js";
 import { writeTimes } from "../Frame/times.js";
 import { fetchWhole } from "../Frame/pending.js";
 

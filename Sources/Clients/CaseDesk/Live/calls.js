@@ -1,5 +1,5 @@
 // Opens the case of a call that the user has answered, once, and not while they type. See `Ring.opensOnce`.
-import { opened } from "../Frame/regions.js";
+import { opened } from "../Frame/updates.js";
 import { isWriting } from "../Frame/sending.js";
 import { visit } from "../Frame/visits.js";
 

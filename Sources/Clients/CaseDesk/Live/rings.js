@@ -3,7 +3,7 @@
 // The event `ring:came` bubbles from a strip that is new or has new words.
 import { make, showStrip } from "../Components/strip.js";
 import { parse } from "../Frame/morph.js";
-import { opened } from "../Frame/regions.js";
+import { opened } from "../Frame/updates.js";
 import { ring } from "../Navigation/alerts.js";
 
 // `text` holds all rings. One that is unchanged stays, because the user may be pressing it.

@@ -7,7 +7,7 @@ import { tell as alertOf, writeTitle } from "../Navigation/alerts.js";
 import { take as takeRow } from "../Inbox/list.js";
 import { morph, parse } from "../Frame/morph.js";
 import { showPresence } from "../Navigation/presence.js";
-import { chatOf, isUnderWay, opened, refresh, showLines, whenOver } from "../Frame/regions.js";
+import { chatOf, isUnderWay, opened, refresh, showLines, whenOver } from "../Frame/updates.js";
 import { showRings } from "./rings.js";
 import { fetchWhole, ownPath, track } from "../Frame/pending.js";
 

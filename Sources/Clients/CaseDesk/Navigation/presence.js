@@ -1,6 +1,6 @@
 // Reports user activity: immediately on a key press or click, then every 30 seconds while the activity continues.
 import { morph, parse } from "../Frame/morph.js";
-import { refresh } from "../Frame/regions.js";
+import { refresh } from "../Frame/updates.js";
 import { fetchWhole } from "../Frame/pending.js";
 
 const restTime = 30000;
