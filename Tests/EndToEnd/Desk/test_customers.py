@@ -65,12 +65,14 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     page.context.clear_cookies()
     page.goto(emailed("/case/rate/2"), wait_until="commit")
     expect(page.get_by_role("radio", name="Bad", exact=True)).to_be_checked()
+    kim.settle()
     assert node.ctl("case", "show", case, token=sam)[0]["survey"] is None
     look(pictures, kim, "customer-rating")
     page.get_by_role("button", name="Send rating").click()
     kim.see("Thank you for your rating.", "#answer")
     page.goto(emailed("/case/fails"), wait_until="commit")
     kim.see("Sorry about that.", "#answer")
+    kim.settle()
     expect(page).to_have_title("Broadband down – Tallvik Fibre")
     assert "ccl_" not in page.url and node.ctl("case", "show", case, token=sam)[0]["status"] == "resolved"
     page.locator("textarea").fill("Still down")
@@ -78,6 +80,7 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     page.route("**/reject-solution", lambda route: route.fulfill(status=503), times=1)
     page.locator("button.primary").click()
     kim.see("Still down", "#log")
+    kim.settle()
     node.ctl("case", "comment", case, "--text", "We are on our way.", "--keep-open", token=sam)
     kim.see("We are on our way.", "#log")
 

@@ -140,7 +140,7 @@ import Testing
             )
             kim.see(["No, I still need help", "Yes, this solved it"], in: ".pairs button")
             try await until("the owner is told") { stream.text.contains("<b>Bad rating</b>") }
-            try await eva.visit("/desk/resolved")
+            try await eva.visit("/desk/solved")
             eva.see("Bad rating", in: "#case-\(id)")
             try await kim.press("No, I still need help")
             kim.see("Your case is open again", in: "#answer")

@@ -1369,7 +1369,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.reopenCount }
         _modify { Box.makeUnique(&box); yield &box.value.reopenCount }
     }
-    /// The requester's feedback after the case ended, if any.
+    /// The requester's latest rating, if any. They themselves don't get one from before a reopening.
     public var survey: Survey? {
         get { box.value.survey }
         _modify { Box.makeUnique(&box); yield &box.value.survey }

@@ -654,7 +654,7 @@ package enum CaseAction: Hashable, Sendable, ProtoMessage {
     case link(CaseLinkRecord)
     /// Attaches a contact that needs no reply, such as a recorded call or a chat.
     case attachInteraction(Interaction, text: String)
-    /// Records the requester's feedback after the case has ended.
+    /// Records or replaces the requester's rating of a resolved or closed case.
     case submitSurvey(Survey)
     /// The coordinator closes a resolved case that got no reply. `asOf` is the time at which the
     /// coordinator checked for due timers.

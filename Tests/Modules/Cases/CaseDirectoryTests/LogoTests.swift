@@ -9,6 +9,22 @@ import Testing
 @Suite(.short) struct LogoTests {
     private var cluster = TestCluster.founded()
 
+    /// Style sheets, emails and links repeat these values.
+    @Test(arguments: [
+        ("brand-color", "red"), ("brand-color", "#fff;}x"), ("brand-color", "#2257c4f"),
+        ("website", "javascript:alert(1)"), ("website", "https://a.example b"),
+    ])
+    mutating func aValueThatCouldChangeAPageIsRefused(name: String, value: String) {
+        guard
+            case .refused(.invalid(name, _)) = cluster.apply(
+                .setSettings([NamedValue(name, value)])
+            )
+        else {
+            Issue.record("the value was not refused for its setting")
+            return
+        }
+    }
+
     /// Snapshots and backups are made of these rows.
     @Test mutating func theLogoIsARowOfTheSystemGroupAndTheAuditLogKeepsOnlyItsDigest() throws {
         cluster.must(.putLogo(LogoRecord(mediaType: "image/png", content: [1, 2, 3])))
