@@ -3,15 +3,18 @@
 CASECLUSTER_OTHER_NODE names the casenode of another build. The two then take turns, and the report has their ratio.
 """
 import contextlib
+import http.client
 import os
 import pathlib
+import secrets
 import statistics
 import time
+import urllib.parse
 
 import pytest
 from playwright.sync_api import expect
 
-from cluster import CASENODE, Cluster
+from cluster import CASENODE, DESK, Cluster
 from crm import Api
 from office import furnish
 from stage import Node, Screen
@@ -38,6 +41,8 @@ class Desk:
         self.eva.set_availability("Available")
         self.ann, self.count = Visitor(node, "My parcel has not come", name="Ann Lind"), 0
         self.ann.listen()
+        # A browser keeps its connection between two lines.
+        self.connection = http.client.HTTPConnection(cluster.address(1, DESK), timeout=30)
         for number in range(history):
             self.ann.post("lines", text=f"An earlier line, number {number}")
         self.eva.page.locator("#rings").get_by_role("button", name="Accept").click()
@@ -49,12 +54,18 @@ class Desk:
 
     def line(self):
         self.count += 1
-        self.ann.post("lines", text=f"Where is parcel {self.count}?")
+        body = urllib.parse.urlencode({"key": secrets.token_hex(16), "text": f"Where is parcel {self.count}?"})
+        self.connection.request("POST", "/chat/shop/lines", body, self.ann.headers | {"Content-Type": "application/x-www-form-urlencoded"})
+        response = self.connection.getresponse()
+        assert response.status == 200 and response.read()
         self.eva.see(f"Where is parcel {self.count}?")
         time.sleep(PAUSE_SECONDS)
 
     def round(self):
         """Returns a line's microseconds and calls. An idle node's timers cost the same without the lines, and are subtracted."""
+        # The first line opens the connection, which the node may have closed since the last round.
+        self.connection.close()
+        self.line()
         calls, began, before = self.node.calls(), time.monotonic(), self.microseconds()
         for _ in range(LINES):
             self.line()
@@ -71,8 +82,6 @@ def test_print_the_processor_time_of_a_line(browser, people, history):
     programs = [CASENODE] + [[other] for other in [os.environ.get("CASECLUSTER_OTHER_NODE")] if other]
     with contextlib.ExitStack() as stack:
         desks = [Desk(stack.enter_context(Cluster()), program, browser, people, history) for program in programs]
-        for desk in desks:
-            desk.line()
         rounds = [[desk.round() for desk in desks] for _ in range(ROUNDS)]
         medians = [[statistics.median(values) for values in zip(*results)] for results in zip(*rounds)]
         for program, (cost, calls, idle) in zip(programs, medians):
