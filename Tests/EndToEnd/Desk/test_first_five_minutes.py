@@ -9,7 +9,8 @@ from cluster import ROOT, until
 from mailsystem import IMAP, PASSWORD, SMTP, letter, text
 from stage import HOLD_REPLIES, Screen
 
-CLICKS_MAX = 6
+# One of them opens the menu beside "Send".
+CLICKS_MAX = 7
 ANSWER = "Hello Ann,\n\nSorry about that! A red FIBRE light means that no signal arrives. Could you check the yellow cable at both ends?"
 
 
@@ -63,8 +64,8 @@ def answer_a_sample(mia, pictures):
     mia.page.locator("#composer [role=textbox]").click()
     mia.page.keyboard.insert_text(ANSWER)
     pictures(mia, "desk")
-    mia.pressed.add("Send and resolve")
-    mia.page.keyboard.press("Control+Shift+Enter")
+    mia.page.get_by_label("More ways to send").click()
+    mia.click("Send and resolve")
     mia.send_now()
     assert 0 < len(mia.clicks) <= CLICKS_MAX
 

@@ -225,6 +225,7 @@ class RichText extends HTMLElement {
   #take(event, data) {
     const [html, text] = [data.getData("text/html"), data.getData("text/plain")];
     event.preventDefault();
+    if (!data.types.length && event.type === "paste") return track(this.#takeClipboard(event));
     // Office programs add an image of the copied text.
     if (data.files.length && (event.type === "drop" || !text)) return this.#takeFiles(event, [...data.files]);
     event.stopPropagation();
@@ -237,6 +238,13 @@ class RichText extends HTMLElement {
       return this.#refuseImage();
     }
     put(blocks.length ? blocks : linesOf(text));
+  }
+
+  // WebKit on Linux gives the event of a pasted image no data, but lets the page read the clipboard meanwhile.
+  async #takeClipboard(event) {
+    const items = await navigator.clipboard?.read().catch(() => []) ?? [];
+    const files = await Promise.all(items.filter(item => item.types.includes("image/png")).map(item => item.getType("image/png")));
+    if (files.length) this.#takeFiles(event, files);
   }
 
   // Images stand in the text. Other files are left to files.js, which attaches them.
