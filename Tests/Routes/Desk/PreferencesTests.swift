@@ -44,7 +44,8 @@ import Testing
             try await node.ctl("agent preferences --signature Bye", as: office.eva)
             let admin = try await node.signIn("admin")
             try await admin.visit("/settings/audit")
-            admin.see("Eva Ek changed the signature of Eva Ek.", in: "main")
+            // Otherwise an agent could push all other entries out of the log.
+            admin.see(no: "Eva Ek changed", in: "main")
 
             try await eva.visit("/profile")
             try await eva.press("Spara", ["email": "on"], in: "#email-switch")

@@ -69,11 +69,11 @@ struct AuditedRow {
 
 extension SystemState {
     /// False for the cluster's own commands, for all of a customer's, and for a person's own
-    /// language and notifications. The audit log drops its oldest entries, so these could erase what an admin did.
+    /// preferences. The audit log drops its oldest entries, so these could erase what an admin did.
     func isAudited(_ stamped: StampedSystemCommand) -> Bool {
         guard let by = stamped.by, principal(by)?.role != .requester else { return false }
-        guard case .setPreferences(let id, let preferences) = stamped.command else { return true }
-        return preferences.reachesCustomers || TextKey(id.rawValue) != TextKey(by.rawValue)
+        guard case .setPreferences(let id, _) = stamped.command else { return true }
+        return TextKey(id.rawValue) != TextKey(by.rawValue)
     }
 
     /// Returns the row that a user's command changes, as it is now. Nil for commands that are not
