@@ -8,7 +8,7 @@ import ReplicaStore
 enum ShardSchema {
     /// "CaSh" in ASCII.
     static let applicationID: Int64 = 0x4361_5368
-    static let version: Int64 = 11
+    static let version: Int64 = 12
 
     static let format = FileFormat(applicationID: applicationID, version: version, schema: sql)
 
