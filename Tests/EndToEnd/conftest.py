@@ -65,6 +65,13 @@ def floor(node, browser, samples):
 
 @pytest.fixture
 def pictures(request):
-    """Returns a function that saves a screenshot, if pytest was given --pictures."""
-    folder = request.config.getoption("pictures")
-    return lambda screen, name: folder and screen.page.screenshot(path=folder / f"{name}.png")
+    """Returns a function that saves a screenshot, if pytest was given --pictures. `without` selects what it leaves out."""
+    def save(screen, name, without=":not(*)"):
+        if folder := request.config.getoption("pictures"):
+            # The pages' policy refuses the style sheet that Playwright would add.
+            show = functools.partial(screen.page.locator(without).evaluate_all, "(all, display) => all.forEach(one => one.style.display = display)")
+            show("none")
+            screen.page.screenshot(path=folder / f"{name}.png")
+            show("")
+
+    return save
