@@ -45,11 +45,10 @@ struct ChatLines {
         let (author, isOurs) = (log.author(entry), entry.isByStaff)
         let isLabelled = entry.role == .aiAgent && !entry.isByBuiltInAIAgent
         let role: HTML? = isLabelled ? "<span>\(t("AI agent"))</span>" : nil
-        let doubt = log.record.namesCustomer ? entry.unverifiedMark(t) : nil
         let header: HTML =
             continues == true
             ? .nothing
-            : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)\(log.origin)\(doubt)</header>"
+            : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)\(log.origin)\(entry.unverifiedMark(t))</header>"
         let body = MessageBody(t: t, caseID: log.record.id, entry: entry)
         let line: HTML = """
             <li class="entry line\(isOurs ? " us" : "")" data-number="\(entry.number)" data-by="\(isOurs ? entry.actor : "")" \

@@ -78,7 +78,7 @@ struct CustomerPanel {
             return
                 #"<small class="fine">\#(Icon.check.html()) \#(t("Signed in on your site as \(signedAs)"))</small>"#
         }
-        guard record.isMarkedUnverified else { return nil }
+        guard record.isUnverified else { return nil }
         let advice = t("This may be somebody else. Tell them nothing from other cases.")
         return #"<small class="soon">\#(Frame.unverified(t)) \#(advice)</small>"#
     }

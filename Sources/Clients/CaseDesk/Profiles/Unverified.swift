@@ -12,14 +12,7 @@ extension Frame {
 }
 
 extension Case {
-    /// False for a visitor who has given no name, address or number, and so claims to be nobody.
-    var namesCustomer: Bool {
-        !(requester.name.isEmpty && requester.address.isEmpty && requester.phone.isEmpty)
-    }
-
-    var isMarkedUnverified: Bool { isUnverified && namesCustomer }
-
-    func unverifiedMark(_ t: Language) -> HTML? { isMarkedUnverified ? Frame.unverified(t) : nil }
+    func unverifiedMark(_ t: Language) -> HTML? { isUnverified ? Frame.unverified(t) : nil }
 }
 
 extension CaseEntry {
@@ -30,7 +23,7 @@ extension CaseEntry {
 extension Language {
     /// Adds the mark to a text about the case, where there is no markup.
     func marking(_ text: String, of record: Case) -> String {
-        record.isMarkedUnverified ? self("\(text) (Unverified)") : text
+        record.isUnverified ? self("\(text) (Unverified)") : text
     }
 
     /// The customer's name with the mark, where there is no markup.
