@@ -232,7 +232,7 @@ extension ClusterSettings {
             "signature",
             "a text of at most \(SystemLimits.signatureBytesMax) bytes, or nothing",
             "",
-            "The signature below replies by email, unless the queue has its own; may hold {agent}, {company} and {queue}.",
+            "The signature below replies by email, unless the writer or the queue has one; may hold {agent}, {company} and {queue}.",
             { $0.signature },
             {
                 assign(

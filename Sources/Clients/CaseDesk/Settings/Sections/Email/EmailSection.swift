@@ -73,7 +73,8 @@ struct EmailPages: SettingsFormPages {
                 "signature",
                 t("Signature"),
                 TextControl.signature,
-                hint: t("It stands below every reply, unless the queue has its own.") + " "
+                hint: t("It stands below every reply, unless the writer or the queue has one.")
+                    + " "
                     + TextControl.placeholderHint(t)
             ),
         ]
