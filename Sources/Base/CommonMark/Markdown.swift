@@ -39,8 +39,8 @@ package struct Markdown: Sendable {
     /// Parses a reply, a note, a signature or the like. Its author may not have meant Markdown, so
     /// the rarer kinds of markup are text.
     ///
-    /// - Parameter images: the names of the message's files in their order, with an empty one for
-    ///   each that is no picture.
+    /// `images` has the names of the message's files in their order, with an empty one for each that
+    /// is no picture.
     package init(message text: String, images: [String] = []) {
         tokens = TokenReader.tokens(of: ParserInput(text, isMessage: true).bytes, isMessage: true)
         self.images = images

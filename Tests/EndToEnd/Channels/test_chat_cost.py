@@ -13,12 +13,12 @@ import urllib.parse
 
 import pytest
 from playwright.sync_api import expect
+from test_chat_desk import Visitor
 
 from cluster import CASENODE, DESK, Cluster
 from crm import Api
 from office import furnish
 from stage import Node, Screen
-from test_chat_desk import Visitor
 
 ROUNDS, LINES = 5, 10
 # Lines that come faster than a desk updates would share their updates, and seem cheaper.
@@ -85,6 +85,7 @@ def test_print_the_processor_time_of_a_line(browser, people, history):
         rounds = [[desk.round() for desk in desks] for _ in range(ROUNDS)]
         medians = [[statistics.median(values) for values in zip(*results)] for results in zip(*rounds)]
         for program, (cost, calls, idle) in zip(programs, medians):
-            print(f"{people} colleagues and saved replies, {history} earlier lines: {cost:.0f} µs and {calls:.1f} calls, besides {idle:.0f} µs idle ({program[0]})")
+            print(f"{people} colleagues and saved replies, {history} earlier lines: "
+                  f"{cost:.0f} µs and {calls:.1f} calls, besides {idle:.0f} µs idle ({program[0]})")
         if len(medians) == 2:
             print(f"ratio {medians[0][0] / medians[1][0]:.2f}")

@@ -57,7 +57,7 @@ async function start(forgets) {
   }
   carried.typed?.forEach((value, at) => { typed[at].value = value; });
   if (carried.hasEnded) appendNote(texts.ended);
-  // Somebody else has cleared this person's storage: they have signed out, or the guest has signed in.
+  // Another tab has cleared this person's storage: they have signed out, or the guest has signed in.
   const gone = hasEnded => user && !hasEnded ? tellSite({ signsOut: true }) : leave({ hasEnded });
   chat = new Chat({ identity: user && asked, report, ring, gone, expired: leave });
   if (asked && !user) complain(texts.signedOut);
