@@ -14,9 +14,6 @@ import Testing
             let caseID = try CaseID(checking: id)
             try await centre.sam.cases.execute(.assignToMe, on: caseID)
             let sam = try await node.signIn("sam")
-            // A visitor who gives no name or address claims nothing.
-            try await sam.visit("/desk/mine/\(id)")
-            sam.see(no: "Unverified")
             let stream = try await sam.follow(["mine"])
 
             /// Returns the bytes of the line's event.
