@@ -146,5 +146,8 @@ def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, 
 
     assert not [event for events in (ORIGINS, *NEXT.values()) for event in events if not month.done[event]]
     assert not set(TRACES) - {(line[key], line["role"]) for line in export if "case_id" in line for key in ("action", "field")}
-    assert all(total[name] for name in (*SUMS, "waiting", "open", "pending")), total
+    assert all(total[name] for name in SUMS), total
+    # A backlog is compared on each day, and may by chance be empty on the last.
+    days = reports[REPORTS.index((MONTH, "day", {}))]
+    assert all(any(day[name] for day in days) for name in ("waiting", "open", "pending")), days
     assert total["in_time"] < total["promised"] and total["solved_at_once"] < total["resolved"] and total["created"] < len(count.lives)
