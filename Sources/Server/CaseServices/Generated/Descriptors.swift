@@ -7,9 +7,9 @@ extension ProtocolFile {
         ProtocolFile(
             name: "casecluster/v1/options.proto",
             imports: ["google/protobuf/descriptor.proto"],
-            symbols: ["casecluster.Action", "casecluster.Size", "casecluster.Items", "casecluster.module", "casecluster.shown_as", "casecluster.members_adopt", "casecluster.swift", "casecluster.preset", "casecluster.unlabeled", "casecluster.indirect", "casecluster.customer", "casecluster.since", "casecluster.explicit", "casecluster.action", "casecluster.client", "casecluster.max_size", "casecluster.max_items", "casecluster.function", "casecluster.writes", "casecluster.slow", "casecluster.value_since"],
+            symbols: ["casecluster.Action", "casecluster.Size", "casecluster.Items", "casecluster.module", "casecluster.shown_as", "casecluster.members_adopt", "casecluster.swift", "casecluster.preset", "casecluster.unlabeled", "casecluster.indirect", "casecluster.customer", "casecluster.since", "casecluster.explicit", "casecluster.action", "casecluster.client", "casecluster.max_size", "casecluster.max_items", "casecluster.internal", "casecluster.required", "casecluster.read_only", "casecluster.function", "casecluster.writes", "casecluster.slow", "casecluster.internal_method", "casecluster.internal_service", "casecluster.value_since"],
             services: [],
-            extensions: [("google.protobuf.FileOptions", 51001), ("google.protobuf.MessageOptions", 51002), ("google.protobuf.MessageOptions", 51003), ("google.protobuf.FieldOptions", 51004), ("google.protobuf.FieldOptions", 51005), ("google.protobuf.FieldOptions", 51006), ("google.protobuf.FieldOptions", 51007), ("google.protobuf.FieldOptions", 51008), ("google.protobuf.FieldOptions", 51009), ("google.protobuf.FieldOptions", 51011), ("google.protobuf.FieldOptions", 51012), ("google.protobuf.FieldOptions", 51020), ("google.protobuf.FieldOptions", 51030), ("google.protobuf.FieldOptions", 51031), ("google.protobuf.MethodOptions", 51021), ("google.protobuf.MethodOptions", 51022), ("google.protobuf.MethodOptions", 51023), ("google.protobuf.EnumValueOptions", 51010)],
+            extensions: [("google.protobuf.FileOptions", 51001), ("google.protobuf.MessageOptions", 51002), ("google.protobuf.MessageOptions", 51003), ("google.protobuf.FieldOptions", 51004), ("google.protobuf.FieldOptions", 51005), ("google.protobuf.FieldOptions", 51006), ("google.protobuf.FieldOptions", 51007), ("google.protobuf.FieldOptions", 51008), ("google.protobuf.FieldOptions", 51009), ("google.protobuf.FieldOptions", 51011), ("google.protobuf.FieldOptions", 51012), ("google.protobuf.FieldOptions", 51020), ("google.protobuf.FieldOptions", 51030), ("google.protobuf.FieldOptions", 51031), ("google.protobuf.FieldOptions", 51040), ("google.protobuf.FieldOptions", 51041), ("google.protobuf.FieldOptions", 51042), ("google.protobuf.MethodOptions", 51021), ("google.protobuf.MethodOptions", 51022), ("google.protobuf.MethodOptions", 51023), ("google.protobuf.MethodOptions", 51043), ("google.protobuf.ServiceOptions", 51044), ("google.protobuf.EnumValueOptions", 51010)],
             hex: """
 0a1c63617365636c75737465722f76312f6f7074696f6e732e70726f746f120b63617365636c75737465721a20676f6f676c652f70726f746f627566\
 2f64657363726970746f722e70726f746f22dc030a06416374696f6e12140a0567726f7570180120012809520567726f757012120a04766572621802\
@@ -45,11 +45,17 @@ c00c120b0a044d41494c10808080121a0210012abf020a054974656d7312150a114954454d535f55
 6f6e3a370a06636c69656e74121d2e676f6f676c652e70726f746f6275662e4669656c644f7074696f6e7318cc8e03200128095206636c69656e743a\
 4d0a086d61785f73697a65121d2e676f6f676c652e70726f746f6275662e4669656c644f7074696f6e7318d68e032001280e32112e63617365636c75\
 737465722e53697a6552076d617853697a653a500a096d61785f6974656d73121d2e676f6f676c652e70726f746f6275662e4669656c644f7074696f\
-6e7318d78e032001280e32122e63617365636c75737465722e4974656d7352086d61784974656d733a3c0a0866756e6374696f6e121e2e676f6f676c\
-652e70726f746f6275662e4d6574686f644f7074696f6e7318cd8e0320012809520866756e6374696f6e3a380a06777269746573121e2e676f6f676c\
-652e70726f746f6275662e4d6574686f644f7074696f6e7318ce8e032001280852067772697465733a340a04736c6f77121e2e676f6f676c652e7072\
-6f746f6275662e4d6574686f644f7074696f6e7318cf8e03200128085204736c6f773a440a0b76616c75655f73696e636512212e676f6f676c652e70\
-726f746f6275662e456e756d56616c75654f7074696f6e7318c28e032001280d520a76616c756553696e6365620670726f746f33
+6e7318d78e032001280e32122e63617365636c75737465722e4974656d7352086d61784974656d733a3b0a08696e7465726e616c121d2e676f6f676c\
+652e70726f746f6275662e4669656c644f7074696f6e7318e08e03200128085208696e7465726e616c3a3b0a087265717569726564121d2e676f6f67\
+6c652e70726f746f6275662e4669656c644f7074696f6e7318e18e0320012808520872657175697265643a3c0a09726561645f6f6e6c79121d2e676f\
+6f676c652e70726f746f6275662e4669656c644f7074696f6e7318e28e03200128085208726561644f6e6c793a3c0a0866756e6374696f6e121e2e67\
+6f6f676c652e70726f746f6275662e4d6574686f644f7074696f6e7318cd8e0320012809520866756e6374696f6e3a380a06777269746573121e2e67\
+6f6f676c652e70726f746f6275662e4d6574686f644f7074696f6e7318ce8e032001280852067772697465733a340a04736c6f77121e2e676f6f676c\
+652e70726f746f6275662e4d6574686f644f7074696f6e7318cf8e03200128085204736c6f773a490a0f696e7465726e616c5f6d6574686f64121e2e\
+676f6f676c652e70726f746f6275662e4d6574686f644f7074696f6e7318e38e0320012808520e696e7465726e616c4d6574686f643a4c0a10696e74\
+65726e616c5f73657276696365121f2e676f6f676c652e70726f746f6275662e536572766963654f7074696f6e7318e48e0320012808520f696e7465\
+726e616c536572766963653a440a0b76616c75655f73696e636512212e676f6f676c652e70726f746f6275662e456e756d56616c75654f7074696f6e\
+7318c28e032001280d520a76616c756553696e6365620670726f746f33
 """
         ),
         ProtocolFile(
