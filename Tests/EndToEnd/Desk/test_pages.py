@@ -39,7 +39,7 @@ CASE_ID = re.compile(r"\b[0-9][0-9A-Z]{12}\b(?!\])")
 # Addresses that are no pages, or that leave the site.
 NO_PAGE = re.compile(r"/entries/|/events|/files|\.(csv|json)$")
 # The API's reference is generated from the comments of the .proto files, which are in English.
-ENGLISH_PAGE = "/api"
+ENGLISH_PAGES = ("/api", "/api/cluster")
 PAGES_MAX = 160
 
 
@@ -139,9 +139,9 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
                           (mia, "/", "/find?q=снова", "/desk/find.7"), (ann, "/my")):
         for path in pages(page, node, *starts):
             paths.append(path)
-            for text in filter(latin, page.evaluate(TEXTS) if path != ENGLISH_PAGE else []):
+            for text in filter(latin, page.evaluate(TEXTS) if path not in ENGLISH_PAGES else []):
                 faults[f"not translated: {text.strip()}"].append(path)
-            if path != ENGLISH_PAGE and CASE_ID.search(page.title() + " " + page.locator("body").inner_text()):
+            if path not in ENGLISH_PAGES and CASE_ID.search(page.title() + " " + page.locator("body").inner_text()):
                 faults["shows a case's id instead of its number"].append(path)
             for width, scheme in looks:
                 page.set_viewport_size({"width": width, "height": 800})

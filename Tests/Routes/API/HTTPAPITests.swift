@@ -100,8 +100,11 @@ import WebPages
             let cookie = [
                 "Cookie": "session=\(try require(await node.signIn("sam").cookies["session"]))"
             ]
-            let paths = try await node.request(.get, "/openapi.json").json["paths"].members.keys
-            let calls = paths.filter { !$0.contains("Health") }.map {
+            var paths: [String] = []
+            for document in ["/openapi.json", "/api/cluster/openapi.json"] {
+                paths += try await node.request(.get, document).json["paths"].members.keys
+            }
+            let calls = paths.filter { $0.hasPrefix("/casecluster.v1.") }.map {
                 String($0.trimmingPrefix("/casecluster.v1."))
             }
             var open: Set<Substring> = []
@@ -112,7 +115,21 @@ import WebPages
                 if status != 401 { open.insert(call.prefix { $0 != "/" }) }
             }
             check(calls.count > 100)
-            check(open, is: ["Access", "Help", "Visitors"])
+            check(open, is: ["HelpCenter", "Visitors"])
+        }
+    }
+
+    @Test func eachCallIsOnThePageOfItsReadersAndAnInternalOneOnNone() async throws {
+        try await withCentre { _, node in
+            let pages = [
+                "/api": "Cases/Create", "/openapi.json": "Cases/Create",
+                "/api/cluster": "Backups/Create", "/api/cluster/openapi.json": "Backups/Create",
+            ]
+            let calls = ["Cases/Create", "Backups/Create", "Cases/Desk", "Access/OpenLink"]
+            for (path, call) in pages {
+                let text = try await node.request(.get, path).text
+                check(calls.filter { text.contains("/casecluster.v1.\($0)") }, is: [call])
+            }
         }
     }
 
