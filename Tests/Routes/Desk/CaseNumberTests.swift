@@ -62,7 +62,7 @@ import Testing
             let customer = try await node.add("cy", .requester) { _ in }
             let taken = try await number(of: office.cases[0], office).digits
             let calls: [(String, JSON)] = [
-                ("Cases/Get", [:]), ("Cases/History", [:]), ("Cases/Desk", [:]),
+                ("Cases/Get", [:]), ("Cases/History", [:]),
                 ("Cases/Execute", ["comment": ["text": "Hello"]]),
             ]
             for caller in [outsider, customer, node.admin] {
@@ -75,6 +75,16 @@ import Testing
                     }
                     check(answers[0], is: answers[1])
                     check(answers[0], has: "no such case")
+                }
+                for digits in [taken, "999998"] {
+                    let response = try await node.send(
+                        "Cases/Desk",
+                        DeskRequest.with { $0.caseIDText = digits }.encodedBytes,
+                        as: caller,
+                        headers: ["Content-Type": "application/proto"]
+                    )
+                    check(response.status, is: 404)
+                    check(response.text, has: "no such case")
                 }
             }
             let search: JSON = ["query": .string(taken)]

@@ -151,8 +151,8 @@ import Testing
             try await ann.open(link: own.text.match(Self.link))
 
             for _ in 0..<20 {
-                let session = try await node.call("Directory/SignIn", [:], as: holder)["secret"]
-                try await node.call("Directory/SignOut", [:], as: node.client(session.text))
+                let session = try await holder.directory.signIn().secret
+                try await node.client(session).directory.signOut()
             }
             check(try await home(of: ann), is: "/my")
             let long = String(repeating: "x", count: 250_000)
