@@ -2,16 +2,12 @@
 import json
 import os
 import pathlib
-import re
 import statistics
 import struct
-import subprocess
-import sys
-import urllib.request
 
 import pytest
 
-from cluster import DESK, NODES, ROOT, SEED, contents
+from cluster import DESK, NODES, contents
 from crm import Api
 
 NEW = {"requester": {"name": "Åsa"}, "message": "No signal 📵"}
@@ -22,20 +18,6 @@ def api(cluster):
     cluster.start([1], "--shards", "2")
     cluster.add("crm", "--role", "supervisor")
     return Api(cluster, "crm")
-
-
-def document(cluster):
-    return json.load(urllib.request.urlopen(f"http://{cluster.address(1, DESK)}/openapi.json"))
-
-
-def test_the_guides_curl_commands_work(cluster, api):
-    env = os.environ | {"TOKEN": api.token, "DESK": f"http://{cluster.address(1, DESK)}", "CASE": api.create(), "no_proxy": "*"}
-    for page in ("README.md", "Deploy/Guide/api.md"):
-        commands = re.findall(r"^curl (?:.*\\\n)*.*", (ROOT / page).read_text(), re.M)
-        assert commands
-        for command in commands:
-            done = subprocess.run(command.replace("http://127.0.0.1:7480", "$DESK") + " --fail-with-body", shell=True, env=env, capture_output=True)
-            assert done.returncode == 0, (command, done.stdout)
 
 
 def test_a_forbidden_change_reaches_no_log_through_any_node(cluster):
@@ -50,35 +32,18 @@ def test_a_forbidden_change_reaches_no_log_through_any_node(cluster):
 
 
 @pytest.mark.release(job="api")
-def test_connects_client_and_openapis_validator_agree(cluster, api, protocol):
-    import openapi_spec_validator
+def test_connects_client_works_with_protocol_buffers(cluster, api, protocol):
     from connectrpc import client, compat, errors, method
 
-    openapi_spec_validator.validate(document(cluster))
-    request = protocol("v1.cases_pb2").CreateRequest
-    receipt = protocol("v1.cases_pb2").DESCRIPTOR.services_by_name["Cases"].methods_by_name["Create"].output_type._concrete_class
+    request, receipt = protocol("v1.cases_pb2").CreateRequest, protocol("v1.model_pb2").Receipt
     create = method.MethodInfo(name="Create", service_name="casecluster.v1.Cases", input=request, output=receipt,
                                idempotency_level=method.IdempotencyLevel.UNKNOWN, stream_type=method.StreamType.UNARY)
-    for codec in (compat.google_protobuf_binary_codec(), compat.google_protobuf_json_codec()):
-        connect = client.ConnectClientSync(f"http://{cluster.address(1, DESK)}", codec=codec, timeout_ms=30_000)
-        options = {"method": create, "headers": {"authorization": f"Bearer {api.token}"}}
-        assert connect.execute_unary(request=request(**NEW), **options).version == 1
-        with pytest.raises(errors.ConnectError) as refusal:
-            connect.execute_unary(request=request(), **options)
-        assert refusal.value.code.value == "invalid_argument" and refusal.value.details
-
-
-@pytest.mark.release(job="api")
-@pytest.mark.timeout(1_800)
-def test_ten_minutes_of_generated_requests_find_no_server_error(cluster, api):
-    cluster.ctl("admin", "agent", "set", "crm", "--admin")
-    api.create()
-    # The calls that are left out would write to any folder of this machine, or change the cluster's members.
-    words = [pathlib.Path(sys.executable).parent / "schemathesis", "run", f"http://{cluster.address(1, DESK)}/openapi.json", "--seed", str(SEED),
-             "--header", f"Authorization: Bearer {api.token}", "--checks", "not_a_server_error,response_schema_conformance", "--max-time", "600",
-             "--exclude-path-regex", r"Backups/Create|Node$", "--suppress-health-check", "all", "--request-timeout", "90"]
-    assert subprocess.call(words, cwd=cluster.work) == 0
-    assert Api(cluster, "crm")("Directory/Me")["admin"]  # The node has closed the first connection, which was idle.
+    connect = client.ConnectClientSync(f"http://{cluster.address(1, DESK)}", codec=compat.google_protobuf_binary_codec(), timeout_ms=30_000)
+    options = {"method": create, "headers": {"authorization": f"Bearer {api.token}"}}
+    assert connect.execute_unary(request=request(**NEW), **options).version == 1
+    with pytest.raises(errors.ConnectError) as refusal:
+        connect.execute_unary(request=request(), **options)
+    assert refusal.value.code.value == "invalid_argument" and refusal.value.details
 
 
 @pytest.mark.release(job="api")

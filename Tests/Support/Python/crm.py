@@ -1,10 +1,13 @@
 """Stands for another system: it calls the HTTP API, and receives webhooks."""
+import datetime
 import http.client
 import http.server
 import json
 import threading
 import time
+import urllib.request
 
+import jsonschema
 import standardwebhooks
 
 from cluster import DESK, until
@@ -32,6 +35,26 @@ class Api:
 
     def create(self, **fields):
         return self("Cases/Create", **{"requester": {"address": "ann@kund.example"}, "message": "It is dark."} | fields)["caseId"]
+
+
+class Schemas:
+    """A node's OpenAPI document, made strict: a response may have no key that the document lacks."""
+
+    def __init__(self, cluster, path="/openapi.json"):
+        with urllib.request.urlopen(f"http://{cluster.address(1, DESK)}{path}") as response:
+            self.document = json.load(response)
+        self.components = {"schemas": {name: {"additionalProperties": False} | schema for name, schema in self.document["components"]["schemas"].items()}}
+        self.formats = jsonschema.FormatChecker([])
+        self.formats.checks("date-time", ValueError)(lambda value: not isinstance(value, str) or datetime.datetime.fromisoformat(value).tzinfo)
+
+    def check(self, name, value):
+        schema = {"$ref": f"#/components/schemas/{name}", "components": self.components}
+        jsonschema.Draft202012Validator(schema, format_checker=self.formats).validate(value)
+
+    def of_call(self, call):
+        """The names of the request's and the response's schemas."""
+        operation = self.document["paths"][f"/casecluster.v1.{call}"]["post"]
+        return [part["content"]["application/json"]["schema"]["$ref"].rpartition("/")[2] for part in (operation["requestBody"], operation["responses"]["200"])]
 
 
 class Receiver(http.server.ThreadingHTTPServer):
