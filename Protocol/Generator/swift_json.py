@@ -29,7 +29,7 @@ KEYS = {
     "Survey": "rating text",
     "Review": "mark remarks",
     "Sender": "address kind",
-    "Delivery": "case_id entry=number copy since tries next_at problem?",
+    "Delivery": "case_id entry copy since tries next_at problem?",
     "PhoneCall": "id is_outbound state started_at answered_at ended_at agent? answering_number? has_voicemail",
     "Passage": "entry? author? staff_only text=@plainText matches=@matches",
     "Draft": "text by at",
@@ -38,7 +38,8 @@ KEYS = {
     "TextPart": "text is_unsupported source?",
     "DraftSource": "number id title version",
     "EndpointTest": "setting milliseconds",
-    "Entry": "number version kind at actor? role? link_sent_to? action? staff_only is_unverified text plain_text field? from? to? attachments interaction has_raw call is_redacted articles hand_over?",
+    "Entry": "number version kind at author action? staff_only text",
+    "Author": "type id? name? email?",
     "ArticleUse": "article offered suggested scoring",
     "PublicArticle": "id title text",
     "ArticleReference": "id title? version?",
@@ -87,7 +88,7 @@ KEYS = {
     "Principal": "name role presence? takes_cases display_name? teams queues addresses phones maximum? skills admin email? email_notifications? language? signature?",
     "InviteResponse": "emailed obstacle? secret? link? expires_at",
     "Team": "name display_name?",
-    "Queue": """name team display_name? addresses comment_pends acknowledges signature? skills chats_only offer_time ai_agent ai_first ai_sends_unseen
+    "Queue": """name team display_name? addresses keep_open acknowledges signature? skills chats_only offer_time ai_agent ai_first ai_sends_unseen
         service_levels hours? holidays zone? calls_for_help helpers absent_time remind_after? reminder? silence_after? acknowledgement?""",
     "Token": "id=token_id principal kind created_at expires_at revoked name?",
     "Webhook": "name url account=principal? events text_only paused problem? secret_renewed_at",

@@ -1,7 +1,8 @@
 extension Markdown {
     /// The text as HTML that is safe in any page. It has only `p`, `br`, `h2` to `h6`, `ul`, `ol`,
     /// `li`, `blockquote`, `pre`, `code`, `hr`, `em`, `strong`, `del`, `a` and `img`, and no class
-    /// or style. An `img` has no `src`, but `data-file`: its index among the message's files.
+    /// or style. An `img` has no `src`, but `data-attachment`: its position among the message's
+    /// attachments, starting at 1.
     ///
     /// The text's largest headings get the level `topHeading`, from 2 to 6. With `opensNewTab`,
     /// links open in a new tab, so that a chat or a draft stays. `site` stands before a link that
@@ -48,7 +49,8 @@ extension Markdown {
             return Self.escaped(Self.placeholder(name, description))
         }
         let words = Self.escaped(description.isEmpty ? name : description)
-        return #"<img data-file="\#(index)" data-name="\#(Self.escaped(name))" alt="\#(words)">"#
+        return
+            #"<img data-attachment="\#(index + 1)" data-name="\#(Self.escaped(name))" alt="\#(words)">"#
     }
 
     private static func escaped(_ text: String) -> String {

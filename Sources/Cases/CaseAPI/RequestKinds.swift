@@ -31,7 +31,6 @@ extension SetSettingsRequest: KeyedRequest {}
 extension SetLogoRequest: KeyedRequest {}
 extension UpgradeRequest: KeyedRequest {}
 extension SetPresenceRequest: KeyedRequest {}
-extension SetEmailNotificationsRequest: KeyedRequest {}
 extension SetPreferencesRequest: KeyedRequest {}
 extension IssueTokenRequest: KeyedRequest {}
 extension SetUpRequest: KeyedRequest {}

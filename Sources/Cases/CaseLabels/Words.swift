@@ -65,7 +65,8 @@ extension Language {
         case .email: self("Email")
         case .chat: self("Chat")
         case .call: self("Call")
-        case .api: self("Web")
+        case .api: self("Desk or API")
+        case .webForm: self("Web form")
         case nil: ""
         }
     }

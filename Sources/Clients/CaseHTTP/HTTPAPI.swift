@@ -1,9 +1,11 @@
+import CaseAPI
 import CaseJSON
 import HTTP1Transport
 import HTTPTypes
 import Hummingbird
 import NIOCore
 import NIOPosix
+import Primitives
 import RPC
 import RPCServer
 
@@ -33,6 +35,20 @@ package struct HTTPAPI: Sendable {
                 }
             }
         }
+    }
+
+    /// Returns the API's error, for a route that is no call. `code` is the gRPC status code.
+    package static func response(
+        failing code: Int,
+        _ message: String,
+        _ detail: ErrorDetail,
+        retryAfter: Duration?
+    ) -> Response {
+        var (detail, metadata) = (detail, RPCMetadata())
+        detail.retryAfterMs = UInt32(clamping: Int64((retryAfter ?? .zero) / .milliseconds(1)))
+        metadata.add(ErrorDetail.trailer, bytes: detail.encodedBytes)
+        let status = RPCStatus(RPCStatusCode(rawValue: code), message, metadata: metadata)
+        return ConnectError(status).response
     }
 
     private func respond(to request: Request) async throws -> Response {

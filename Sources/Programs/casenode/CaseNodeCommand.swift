@@ -140,6 +140,7 @@ struct CaseNodeCommand: AsyncParsableCommand {
                 logger: logger
             )
             node.watchCertificate(of: console.tls)
+            node.noteDesk(at: console.address)
             return console
         } catch {
             logger.error(

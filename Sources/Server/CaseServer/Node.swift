@@ -42,6 +42,8 @@ package final class Node: Service, Sendable {
     package var trustedProxies: [AddressRange] {
         context.system.machine.state.settings.trustedProxies.compactMap(AddressRange.init)
     }
+    /// Makes the URLs of cases and attachments begin with `url` while no public URL is set.
+    package func noteDesk(at url: String) { context.noteDesk(at: url) }
     /// The address advertised to clients.
     package let clientAddress: String
     /// The paths of the desk's certificate and key (PEM), or nil without TLS.

@@ -50,7 +50,7 @@ def test_html_is_shown_as_written_and_attachments_are_downloaded(node, browser, 
         pictures(screen, f"email-{scheme}")
     with page.expect_download():
         page.get_by_role("link", name="bill.pdf", exact=True).click()
-    headers = page.request.get(f"{node.address}/cases/{case}/entries/1/files/1").headers
+    headers = page.request.get(f"{node.address}/cases/{case}/entries/1/attachments/2").headers
     assert headers["content-disposition"].startswith("attachment") and "sandbox" in headers["content-security-policy"]
 
 

@@ -20,7 +20,7 @@ PAYLOADS = [
     f"<form id=composer action={TRAP}><button form=composer>a", f"<video poster={TRAP} autoplay><source src={TRAP}>",
     f"<table background={TRAP}><ol><table></table></ol></li>", f'<a href="https://a/&quot; autofocus onfocus=&quot;{RUN}">a',
     f'<img alt="&quot;&gt;&lt;img src={TRAP}&gt;" src=https://a.invalid>', f"<details open data-source={TRAP} ontoggle={RUN}>",
-    '</section></li></ol></main><li class="entry us">', f'&lt;img data-file="0" src={TRAP}&gt;<img data-file="../../../events">',
+    '</section></li></ol></main><li class="entry us">', f'&lt;img data-attachment="1" src={TRAP}&gt;<img data-attachment="../../../events">',
     f"<scr<script>ipt>{RUN}<\0img src={TRAP}>", f'<a href="data:text/html,<script>{RUN}</script>">a<img src="cid:&quot;x">',
     "<li><div><li></div><td><a href=http://a><p><a href=http://b>" * 40,
 ]
@@ -107,10 +107,10 @@ def first_answer(post, node, browser, pictures):
     eva.page.get_by_text("Load pictures").click()
     until("the remote picture", lambda: "/trap" in Provider.requests)
     eva.page.get_by_role("link", name="stain.png", exact=True).click()
-    expect(eva.page.locator("#viewer img")).to_have_attribute("src", f"{node.address}/cases/{case}/entries/1/files/0")
+    expect(eva.page.locator("#viewer img")).to_have_attribute("src", f"{node.address}/cases/{case}/entries/1/attachments/1")
     pictures(eva, "viewer")
     eva.page.locator("#viewer button").click()
-    fake = eva.page.request.get(f"{node.address}/cases/{case}/entries/1/files/2").headers
+    fake = eva.page.request.get(f"{node.address}/cases/{case}/entries/1/attachments/3").headers
     assert fake["content-type"] == "application/octet-stream" and fake["content-disposition"].startswith("attachment")
     return admin, eva, case, answer
 

@@ -57,7 +57,8 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
         ctl("admin", "agent", "add", name, "--role", role, "--email", f"{name}@kund.example")
         ctl("admin", "token", "issue", name, "--to", f"{name}.token")
     ctl("eva", "agent", "notifications", "on")
-    ctl("admin", "agent", "notifications", "on", "--name", "zed", "--email-language", "sv")
+    ctl("admin", "agent", "notifications", "on", "--name", "zed")
+    ctl("admin", "agent", "preferences", "--name", "zed", "--desk-language", "sv")
     first = letter("Answered", "Secret words")
     others = [letter(title, "Secret words") for title in ("Assigned", "Mentioned", "Read", "Taken")]
     answered, assigned, mentioned, read, taken = (submit(mail)["id"] for mail in [first, *others])

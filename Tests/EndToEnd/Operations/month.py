@@ -79,7 +79,7 @@ class Month:
         self.call("admin", "cluster", "SetSetting", name="mail-relay", value=relay.url)
         put("team", name="accounts")
         for queue, targets in TARGETS.items():
-            put("queue", name=queue, team=TEAMS[queue], addresses=[f"{queue}@example.com"], ai_sends_unseen=True, comment_pends=True,
+            put("queue", name=queue, team=TEAMS[queue], addresses=[f"{queue}@example.com"], ai_sends_unseen=True, keep_open=False,
                 service_levels=[f"{name} {ms // HOUR_MS}h" for name, ms in zip(("first-answer", "next-answer", "solution"), targets) if ms],
                 hours=f"mon-fri {targets.opens:02}:00-{targets.closes}:00" if targets.opens else "", absent_time="2h" if queue == "repairs" else "3d")
         for name in [*AGENTS, "sam"]:

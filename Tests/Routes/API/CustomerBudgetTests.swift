@@ -104,13 +104,13 @@ import Testing
             for caller in [ann, office.eva, office.sam] {
                 for code in ["sv", "en"] {
                     let fields: JSON = ["language": .string(code)]
-                    try await node.call("Directory/SetEmailNotifications", fields, as: caller)
+                    try await node.call("Directory/SetPreferences", fields, as: caller)
                 }
             }
             _ = try await node.signIn("admin")
             check(try await node.ctl("audit list").items.count, is: before)
             try await node.call(
-                "Directory/SetEmailNotifications",
+                "Directory/SetPreferences",
                 ["name": "eva", "language": "sv"]
             )
             check(try await node.ctl("audit list").items.count, is: before + 1)

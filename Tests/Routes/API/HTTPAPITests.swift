@@ -175,7 +175,7 @@ import WebPages
             let entry = try require(
                 await centre.history(id.text, as: visitor).items.first { $0.text.contains("a.txt") }
             )
-            let read: JSON = ["caseId": id, "number": entry["number"]]
+            let read: JSON = ["caseId": id, "entry": entry["number"], "attachment": 1]
             check(
                 try await node.call("Cases/GetFile", read, as: visitor).members.values.contains(
                     content

@@ -220,7 +220,7 @@ private struct Turn: Equatable {
                 let id = try await node.beginChat(text).id
                 let expected: JSON = ["new", .string(priority)]
                 check(try await centre.show(id).pick("status", "priority"), is: expected)
-                check(try await centre.history(id).having("to", "AI agent"), is: [])
+                check(try await centre.history(id).having("new_value", "AI agent"), is: [])
             }
             let chat = try await node.beginChat(dark)
             _ = try await centre.turn(chat.id)
@@ -354,7 +354,7 @@ private struct Turn: Equatable {
                 // A visitor may also ask for the internal article by its title.
                 inChats += try await centre.say(secret.title, in: chat).sent
                 for entry in try await centre.history(chat.id, as: chat.visitor).items.dropFirst()
-                where entry["role"] != "ROLE_REQUESTER" {
+                where entry["author"]["type"] != "customer" {
                     for word in [secret.name, secret.title, "MOONLIGHT"] {
                         check(entry.text, lacks: word)
                     }
@@ -419,10 +419,11 @@ extension Centre {
             let entries = try await history(id)
             let reason = entries.items.compactMap { $0.members["handOver"]?.text }.joined()
             let last = entries.items.last {
-                $0["actor"].text == "AI agent" || $0["role"].text == "ROLE_REQUESTER"
+                ["ai_agent", "customer"].contains($0["author"]["type"].text)
             }
-            guard !reason.isEmpty || last?["actor"].text == "AI agent" else { return nil }
-            let sent = entries.having("actor", "AI agent").having("kind", "ENTRY_KIND_COMMENT")
+            guard !reason.isEmpty || last?["author"]["type"].text == "ai_agent" else { return nil }
+            let sent = JSON.array(entries.items.filter { $0["author"]["type"].text == "ai_agent" })
+                .having("kind", "ENTRY_KIND_COMMENT")
             return Turn(
                 reason: reason.replacing("HAND_OVER_REASON_", with: ""),
                 sent: sent.texts("text")

@@ -108,14 +108,14 @@ import Testing
                     entries.having("field", "triggers").items.map { $0.pick("text", "staffOnly") },
                     is: [["Fraud\nCards", true]]
                 )
-                check(entries.having("to", "AI agent"), is: [])
+                check(entries.having("new_value", "AI agent"), is: [])
             }
             let plain = try await node.beginChat(
                 "The lamp",
                 ["widget": "late", "address": address]
             ).id
             check(
-                try await centre.history(plain).texts("to").contains("AI agent"),
+                try await centre.history(plain).texts("new_value").contains("AI agent"),
                 "without the trigger, it gets the case"
             )
             check(try await values(centre.ring()), is: ["night", "low", ["call"], [:]])
@@ -164,7 +164,7 @@ import Testing
     private static let conditions: KeyValuePairs = [
         "from": "--from shop.example --from +46701234561",
         "to": "--to night@example.com --to widget:shop",
-        "channel": "--channel api", "words": "--word återköp --word 'charged twice'",
+        "channel": "--channel web-form", "words": "--word återköp --word 'charged twice'",
         "header": "--header 'X-Priority: high'",
         "company": "--company Zythum", "hours": "--outside-hours",
         "all": "--word lamp --from kund.example --channel email",
@@ -319,7 +319,7 @@ import Testing
                 var count = 0
                 for id in cases {
                     let second = try await centre.history(id)[1]
-                    if second["actor"].text.hasPrefix("channel:"), second["field"] == .null {
+                    if second["author"]["type"] == "system", second["field"] == .null {
                         count += 1
                     }
                 }

@@ -61,7 +61,7 @@ import Testing
                 )
             }
             check(
-                try await node.request(.get, "/chat/shop/files/1/0", headers: ann).status,
+                try await node.request(.get, "/chat/shop/attachments/1/1", headers: ann).status,
                 is: 404
             )
             check(

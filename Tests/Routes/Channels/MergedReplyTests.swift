@@ -85,7 +85,7 @@ import Testing
                 check(receipt.pick("id", "status"), is: [.string(bens), "closed"])
             }
             let withFile = try await comments().having("text", "BEN3")
-            check(withFile.texts("from"), is: ["ben@kund.example"])
+            check(withFile.items.map { $0["author"]["email"].text }, is: ["ben@kund.example"])
             check(withFile[0]["attachments"].texts("bytes"), is: ["7"])
             try await node.ctl("case comment \(twin) ANN5", as: toTwin.link)
             try await node.ctl(

@@ -63,7 +63,7 @@ import Testing
         try await withNode { node in
             let eva = try await node.add("eva", .supervisor)
             let (ask, move) = ("Which lamp?", "Billing will answer.")
-            try await node.ctl("queue set default --no-comment-pends")
+            try await node.ctl("queue set default --keep-open")
             try await node.ctl("queue add billing --team default")
             try await node.ctl(
                 "saved-reply set Ask '\(ask)' --status pending --add-tag asked --remove-tag old --priority normal"

@@ -197,7 +197,7 @@ import Testing
         try await node.ctl("case resolve \(ids[1]) Refunded.", as: sam)
         try await until("the third case is overdue") {
             try await node.ctl("case history \(ids[2])", as: sam).having("field", "service-level")
-                .texts("to").contains("late")
+                .texts("new_value").contains("late")
         }
         node.advance(by: .days(7))
     }

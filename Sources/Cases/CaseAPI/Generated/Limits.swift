@@ -95,6 +95,13 @@ extension ArticleUse {
 extension ArticleVersionsRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
+extension AssistantListRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -170,6 +177,12 @@ extension ChangeCustomerRequest {
         try LimitCheck.items(self.removeIdentities.count, "remove_identities", max: 16)
         try LimitCheck.sizes(self.removeIdentities, "remove_identities", max: 320) { $0.utf8.count }
         try LimitCheck.size(self.addNote.utf8.count, "add_note", max: 2000)
+    }
+}
+
+extension ChangesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -355,6 +368,7 @@ extension ExternalWait {
 extension FindCustomersRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -405,6 +419,7 @@ extension HereRequest {
 extension HistoryRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -454,6 +469,12 @@ extension ListCustomersRequest {
 extension ListDirectoryRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.after.utf8.count, "after", max: 320)
+    }
+}
+
+extension ListPublicArticlesRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -510,6 +531,12 @@ extension Mailbox {
     }
 }
 
+extension MailsRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
 extension MarkSeenRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
@@ -554,6 +581,12 @@ extension NamedValue {
 extension NewSigningKeyRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.widget.utf8.count, "widget", max: 320)
+    }
+}
+
+extension NightsRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -783,6 +816,12 @@ extension RedactAction {
     }
 }
 
+extension RefusedRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
 extension RemoveViewRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
@@ -901,6 +940,7 @@ extension ScheduleAction {
 extension SearchPublicArticlesRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -926,14 +966,6 @@ extension Sender {
     }
 }
 
-extension SetEmailNotificationsRequest {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
-        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
-        try LimitCheck.size(self.language.utf8.count, "language", max: 35)
-    }
-}
-
 extension SetLogoRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
@@ -947,6 +979,7 @@ extension SetPreferencesRequest {
         try LimitCheck.size(self.displayName?.utf8.count ?? 0, "display_name", max: 256)
         try LimitCheck.size(self.signature?.utf8.count ?? 0, "signature", max: 4096)
         try LimitCheck.size(self.language?.utf8.count ?? 0, "language", max: 35)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
     }
 }
 

@@ -56,6 +56,32 @@ public struct AssistantReportRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days"] }
 }
 
+/// A period, and a page of a list about it.
+public struct AssistantListRequest: Hashable, Sendable, CallMessage {
+    /// The number of days, at most 366. 0 selects 30.
+    public var days: UInt32 = 0
+    /// The most items on the page, from 1 to 500. The default is 500.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.pageToken)
+        writer.plain(2, self.pageSize)
+        writer.plain(1, self.days)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.days = try reader.plain(1)
+        self.pageSize = try reader.plain(2)
+        self.pageToken = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "page_size", 3: "page_token"] }
+}
+
 /// The work of AI agents in a period, and the built-in one's present state.
 public struct AssistantReport: Hashable, Sendable, CallMessage {
     /// The number of days that the report covers.
@@ -195,18 +221,22 @@ public struct ArticleCounts: Hashable, Sendable, CallMessage {
 public struct ArticleCountsResponse: Hashable, Sendable, CallMessage {
     /// The articles that were used, the most used first.
     public var articles: [ArticleCounts] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.articles)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.articles = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles", 2: "next_page_token"] }
 }
 
 /// Selects the cases behind a number.
@@ -219,12 +249,15 @@ public struct AssistedCasesRequest: Hashable, Sendable, CallMessage {
     public var article: String = ""
     /// Selects the hand-overs for one reason. Not together with `article`.
     public var reason: HandOverReason?
-    /// The token from the previous page.
+    /// The most cases on the page, from 1 to 100. The default is 50.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
     public var pageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.pageSize)
         writer.plain(5, self.pageToken)
         writer.optional(4, self.reason)
         writer.plain(3, self.article)
@@ -238,12 +271,13 @@ public struct AssistedCasesRequest: Hashable, Sendable, CallMessage {
         self.article = try reader.plain(3)
         self.reason = try reader.known(4)
         self.pageToken = try reader.plain(5)
+        self.pageSize = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "kind", 3: "article", 4: "reason", 5: "page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "days", 2: "kind", 3: "article", 4: "reason", 6: "page_size", 5: "page_token"] }
 }
 
-/// A page of at most 50 cases.
+/// A page of cases.
 public struct AssistedCasesResponse: Hashable, Sendable, CallMessage {
     /// The cases, newest first.
     public var cases: [Case] = []
@@ -271,10 +305,13 @@ public struct OpenQuestionsResponse: Hashable, Sendable, CallMessage {
     public var groups: [QuestionGroup] = []
     /// True if only the newest cases of the period were read.
     public var isLimited: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.nextPageToken)
         writer.plain(2, self.isLimited)
         writer.repeated(1, self.groups)
     }
@@ -282,9 +319,10 @@ public struct OpenQuestionsResponse: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.groups = try reader.repeated(1)
         self.isLimited = try reader.plain(2)
+        self.nextPageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "groups", 2: "is_limited"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "groups", 2: "is_limited", 3: "next_page_token"] }
 }
 
 /// Questions that resemble each other.
@@ -348,7 +386,7 @@ public struct OpenQuestion: Hashable, Sendable, CallMessage {
 /// The methods of `casecluster.v1.AssistantReports`.
 package enum AssistantReportsMethods {
     package static let report = ProtocolMethod<AssistantReportRequest, AssistantReport>(path: "/casecluster.v1.AssistantReports/Report")
-    package static let countArticles = ProtocolMethod<AssistantReportRequest, ArticleCountsResponse>(path: "/casecluster.v1.AssistantReports/CountArticles")
+    package static let countArticles = ProtocolMethod<AssistantListRequest, ArticleCountsResponse>(path: "/casecluster.v1.AssistantReports/CountArticles")
     package static let listCases = ProtocolMethod<AssistedCasesRequest, AssistedCasesResponse>(path: "/casecluster.v1.AssistantReports/ListCases")
-    package static let listQuestions = ProtocolMethod<AssistantReportRequest, OpenQuestionsResponse>(path: "/casecluster.v1.AssistantReports/ListQuestions")
+    package static let listQuestions = ProtocolMethod<AssistantListRequest, OpenQuestionsResponse>(path: "/casecluster.v1.AssistantReports/ListQuestions")
 }

@@ -83,7 +83,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.requester }
         _modify { Box.makeUnique(&box); yield &box.value.requester }
     }
-    /// The channel of the first contact. Defaults to API.
+    /// The channel of the first contact. The default is `api`. A customer may give only `web_form`.
     public var channel: CaseChannel? {
         get { box.value.channel }
         _modify { Box.makeUnique(&box); yield &box.value.channel }
@@ -1400,32 +1400,39 @@ public struct CountResponse: Hashable, Sendable, CallMessage {
 
 /// A request for the mails that await delivery.
 public struct MailsRequest: Hashable, Sendable, CallMessage {
-    /// The maximum number of mails, from 1 to 500. 0 selects the default of 100.
-    public var limit: UInt32 = 0
+    /// The most emails on the page, from 1 to 500. The default is 100.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.limit)
+        writer.plain(2, self.pageToken)
+        writer.plain(1, self.pageSize)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.limit = try reader.plain(1)
+        self.pageSize = try reader.plain(1)
+        self.pageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "limit"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_size", 2: "page_token"] }
 }
 
 /// Mails to customers that have not been delivered yet.
 public struct MailsResponse: Hashable, Sendable, CallMessage {
     /// The mails that have waited longest, oldest first.
     public var mails: [PendingDelivery] = []
-    /// The total number of waiting mails.
+    /// The number of emails on all pages.
     public var count: UInt64 = 0
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.nextPageToken)
         writer.plain(2, self.count)
         writer.repeated(1, self.mails)
     }
@@ -1433,9 +1440,10 @@ public struct MailsResponse: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.mails = try reader.repeated(1)
         self.count = try reader.plain(2)
+        self.nextPageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails", 2: "count"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails", 2: "count", 3: "next_page_token"] }
 }
 
 /// Selects the mails to retry immediately.
@@ -1486,7 +1494,7 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
     package var caseIDText: String = ""
     /// The number of a reply's history entry. 0 selects the latest reply. The call works also if no
     /// email was sent because none is set up.
-    public var number: UInt64 = 0
+    public var entry: UInt64 = 0
     /// Values for the settings `centre-name`, `brand-color`, `website`, `sender-name`, `signature`,
     /// `language` and `satisfaction-question`. A signature given here also replaces a person's or a
     /// queue's own.
@@ -1505,20 +1513,20 @@ public struct PreviewEmailRequest: Hashable, Sendable, CallMessage {
         writer.plain(320, self.acknowledgement)
         writer.plain(4, self.queue)
         writer.repeated(3, self.settings)
-        writer.plain(2, self.number)
+        writer.plain(2, self.entry)
         writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.caseIDText = try reader.plain(1)
-        self.number = try reader.plain(2)
+        self.entry = try reader.plain(2)
         self.settings = try reader.repeated(3)
         self.queue = try reader.plain(4)
         self.acknowledgement = try reader.plain(320)
         self.acknowledgementText = try reader.optional(321)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "settings", 4: "queue", 320: "acknowledgement", 321: "acknowledgement_text"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "entry", 3: "settings", 4: "queue", 320: "acknowledgement", 321: "acknowledgement_text"] }
 
     /// The case. Empty selects a sample reply by the caller.
     public var caseID: CaseID? {
@@ -1650,10 +1658,12 @@ public struct ListReach: Hashable, Sendable, CallMessage {
 public struct HistoryRequest: Hashable, Sendable, CallMessage {
     /// The case's ID or number. Required.
     package var caseIDText: String = ""
-    /// Returns only entries with a higher number.
-    public var afterNumber: UInt64 = 0
-    /// The page size, from 1 to 500. 0 selects the default of 100.
+    /// Leaves out the entries up to this number.
+    public var afterEntry: UInt64 = 0
+    /// The most entries on the page, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
     /// If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
     /// reports the number of omitted lines.
     public var wholeTexts: Bool = false
@@ -1661,20 +1671,22 @@ public struct HistoryRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.pageToken)
         writer.plain(4, self.wholeTexts)
         writer.plain(3, self.pageSize)
-        writer.plain(2, self.afterNumber)
+        writer.plain(2, self.afterEntry)
         writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.caseIDText = try reader.plain(1)
-        self.afterNumber = try reader.plain(2)
+        self.afterEntry = try reader.plain(2)
         self.pageSize = try reader.plain(3)
         self.wholeTexts = try reader.plain(4)
+        self.pageToken = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "after_number", 3: "page_size", 4: "whole_texts"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "after_entry", 3: "page_size", 5: "page_token", 4: "whole_texts"] }
 
     /// The case's ID or number. Required.
     public var caseID: CaseID? {
@@ -1687,22 +1699,22 @@ public struct HistoryRequest: Hashable, Sendable, CallMessage {
 public struct HistoryResponse: Hashable, Sendable, CallMessage {
     /// The entries, sorted by number.
     public var entries: [CaseEntry] = []
-    /// True if more entries follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.more)
+        writer.plain(3, self.nextPageToken)
         writer.repeated(1, self.entries)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.entries = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.nextPageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entries", 2: "more"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entries", 3: "next_page_token"] }
 }
 
 /// Identifies the case to verify.
@@ -1766,26 +1778,26 @@ public struct VerifyResponse: Hashable, Sendable, CallMessage {
 
 /// Identifies a raw message.
 public struct GetRawRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
-    /// An entry's number. Required.
-    public var number: UInt64 = 0
+    /// The entry's number.
+    public var entry: UInt64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.number)
+        writer.plain(2, self.entry)
         writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.caseIDText = try reader.plain(1)
-        self.number = try reader.plain(2)
+        self.entry = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "entry"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
@@ -2106,7 +2118,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
     /// If true, the response lists the caller's saved views with their counts.
     public var views: Bool = false
     /// Leaves out the displayed case's entries up to this number.
-    public var afterNumber: UInt64 = 0
+    public var afterEntry: UInt64 = 0
     /// If true, the caller has the saved replies and the people already. The response then has no saved
     /// replies, and of the people only those whom it names, and a member of each team.
     public var isUpdate: Bool = false
@@ -2115,7 +2127,7 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(212, self.isUpdate)
-        writer.plain(211, self.afterNumber)
+        writer.plain(211, self.afterEntry)
         writer.plain(210, self.views)
         writer.optional(70, self.perQueue)
         writer.plain(6, self.customersCases)
@@ -2135,11 +2147,11 @@ public struct DeskRequest: Hashable, Sendable, CallMessage {
         self.customersCases = try reader.plain(6)
         self.perQueue = try reader.optional(70)
         self.views = try reader.plain(210)
-        self.afterNumber = try reader.plain(211)
+        self.afterEntry = try reader.plain(211)
         self.isUpdate = try reader.plain(212)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue", 210: "views", 211: "after_number", 212: "is_update"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "lists", 2: "counts", 3: "principals", 4: "case_id", 5: "entries", 6: "customers_cases", 70: "per_queue", 210: "views", 211: "after_entry", 212: "is_update"] }
 
     /// The ID of the case to display, or empty for none. As with `Look`, colleagues see that the
     /// caller is viewing the case.
@@ -2445,12 +2457,12 @@ public struct UploadResponse: Hashable, Sendable, CallMessage {
 
 /// A request for one chunk of a file.
 public struct GetFileRequest: Hashable, Sendable, CallMessage {
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     package var caseIDText: String = ""
-    /// The entry's number. Required.
-    public var number: UInt64 = 0
-    /// The index into the entry's attachments, from 0.
-    public var index: UInt32 = 0
+    /// The entry's number.
+    public var entry: UInt64 = 0
+    /// The position among the entry's attachments, starting at 1.
+    public var attachment: UInt32 = 0
     /// The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
     public var chunk: UInt32 = 0
 
@@ -2458,21 +2470,21 @@ public struct GetFileRequest: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.chunk)
-        writer.plain(3, self.index)
-        writer.plain(2, self.number)
+        writer.plain(3, self.attachment)
+        writer.plain(2, self.entry)
         writer.plain(1, self.caseIDText)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.caseIDText = try reader.plain(1)
-        self.number = try reader.plain(2)
-        self.index = try reader.plain(3)
+        self.entry = try reader.plain(2)
+        self.attachment = try reader.plain(3)
         self.chunk = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "number", 3: "index", 4: "chunk"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "entry", 3: "attachment", 4: "chunk"] }
 
-    /// The case's ID or number. Required.
+    /// The case's ID or number.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }

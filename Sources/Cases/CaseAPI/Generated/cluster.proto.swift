@@ -611,20 +611,24 @@ public struct DecommissionResponse: Hashable, Sendable, CallMessage {
 
 /// A request to list nightly runs.
 public struct NightsRequest: Hashable, Sendable, CallMessage {
-    /// The number of runs, from 1 to 100. 0 selects the default of 10.
-    public var count: UInt32 = 0
+    /// The most runs on the page, from 1 to 100. The default is 10.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.count)
+        writer.plain(2, self.pageToken)
+        writer.plain(1, self.pageSize)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.count = try reader.plain(1)
+        self.pageSize = try reader.plain(1)
+        self.pageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_size", 2: "page_token"] }
 }
 
 /// One nightly archiving run.
@@ -666,18 +670,22 @@ public struct Night: Hashable, Sendable, CallMessage {
 public struct NightsResponse: Hashable, Sendable, CallMessage {
     /// The runs, newest first.
     public var nights: [Night] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.nights)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.nights = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "nights"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "nights", 2: "next_page_token"] }
 }
 
 /// A request for a node's metrics. It has no options yet.

@@ -286,8 +286,10 @@ public struct CustomerResponse: Hashable, Sendable, CallMessage, CustomReflectab
 public struct FindCustomersRequest: Hashable, Sendable, CallMessage {
     /// The text that was typed, at most 256 bytes. Letter case and accents are ignored.
     public var words: String = ""
-    /// The maximum number of customers, from 1 to 50. 0 selects the default of 10.
-    public var limit: UInt32 = 0
+    /// The most customers on the page, from 1 to 50. The default is 10.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
     /// If true, only profiles are searched, which is much cheaper. Otherwise the customers of the
     /// cases that the caller may see fill the rest of the list.
     public var profilesOnly: Bool = false
@@ -295,36 +297,42 @@ public struct FindCustomersRequest: Hashable, Sendable, CallMessage {
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.pageToken)
         writer.plain(3, self.profilesOnly)
-        writer.plain(2, self.limit)
+        writer.plain(2, self.pageSize)
         writer.plain(1, self.words)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.words = try reader.plain(1)
-        self.limit = try reader.plain(2)
+        self.pageSize = try reader.plain(2)
         self.profilesOnly = try reader.plain(3)
+        self.pageToken = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "limit", 3: "profiles_only"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "page_size", 4: "page_token", 3: "profiles_only"] }
 }
 
 /// The result of a search for customers.
 public struct FindCustomersResponse: Hashable, Sendable, CallMessage {
-    /// The customers, those with a profile first.
+    /// The customers, those with a profile first. All pages together have at most 200.
     public var customers: [Customer] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.customers)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.customers = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customers"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customers", 2: "next_page_token"] }
 }
 
 /// Selects a page of customers.

@@ -495,42 +495,46 @@ public struct SetPresenceRequest: Hashable, Sendable, CallMessage {
 
 /// A request for a page of directory changes.
 public struct ChangesRequest: Hashable, Sendable, CallMessage {
-    /// Returns only changes with a lower number. 0 starts at the latest change.
-    public var below: UInt64 = 0
-    /// The maximum number of changes, from 1 to 500. 0 selects the default of 100.
-    public var limit: UInt32 = 0
+    /// The most changes on the page, from 1 to 500. The default is 100.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.limit)
-        writer.plain(1, self.below)
+        writer.plain(3, self.pageToken)
+        writer.plain(2, self.pageSize)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.below = try reader.plain(1)
-        self.limit = try reader.plain(2)
+        self.pageSize = try reader.plain(2)
+        self.pageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "below", 2: "limit"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [2: "page_size", 3: "page_token"] }
 }
 
 /// A page of directory changes, newest first.
 public struct ChangesResponse: Hashable, Sendable, CallMessage {
-    /// The changes. Empty if there are no more.
+    /// The changes.
     public var changes: [DirectoryChange] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.changes)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.changes = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "changes"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "changes", 2: "next_page_token"] }
 }
 
 /// A change of the directory or the settings.
@@ -925,7 +929,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var team: String = ""
         internal var displayName: String = ""
         internal var addresses: [String] = []
-        internal var commentPends: Bool?
+        internal var keepOpen: Bool = false
         internal var acknowledges: Bool?
         internal var acknowledgement: String = ""
         internal var signature: String = ""
@@ -968,7 +972,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.repeated(8, self.skills)
             writer.plain(7, self.signature)
             writer.optional(6, self.acknowledges)
-            writer.optional(5, self.commentPends)
+            writer.plain(5, self.keepOpen)
             writer.repeated(4, self.addresses)
             writer.plain(3, self.displayName)
             writer.plain(2, self.team)
@@ -980,7 +984,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.team = try reader.plain(2)
             self.displayName = try reader.plain(3)
             self.addresses = try reader.repeated(4)
-            self.commentPends = try reader.optional(5)
+            self.keepOpen = try reader.plain(5)
             self.acknowledges = try reader.optional(6)
             self.signature = try reader.plain(7)
             self.skills = try reader.repeated(8)
@@ -1025,11 +1029,10 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.addresses }
         _modify { Box.makeUnique(&box); yield &box.value.addresses }
     }
-    /// If true, a case changes to the status pending (waiting for the customer) when an agent adds a
-    /// public comment. Unset in a request means true.
-    public var commentPends: Bool? {
-        get { box.value.commentPends }
-        _modify { Box.makeUnique(&box); yield &box.value.commentPends }
+    /// If true, a reply leaves the case open instead of setting it to pending.
+    public var keepOpen: Bool {
+        get { box.value.keepOpen }
+        _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
     }
     /// If true, a mail that creates a case is acknowledged immediately, unless the mail was
     /// machine-generated. Overrides the setting `acknowledge`.
@@ -1164,7 +1167,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "comment_pends", 6: "acknowledges", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent", 310: "chats_only"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "keep_open", 6: "acknowledges", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent", 310: "chats_only"] }
 }
 
 /// A text that staff send often. With steps, it is a macro.
@@ -2093,37 +2096,7 @@ public struct SetupProgress: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "signature", 3: "public_address", 4: "hours", 5: "sla", 6: "teammates", 7: "backup", 8: "chat", 9: "form", 10: "articles"] }
 }
 
-/// A change of `Principal.email_notifications`.
-public struct SetEmailNotificationsRequest: Hashable, Sendable, CallMessage {
-    /// Makes retries safe. See CreateRequest.idempotency_key.
-    public var idempotencyKey: String = ""
-    /// The person's name. "me" or empty means the caller.
-    public var name: String = ""
-    /// True to get the emails. That needs `Principal.email`.
-    public var enabled: Bool = false
-    /// A new `Principal.language`, such as "sv". Empty keeps the present one.
-    public var language: String = ""
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.language)
-        writer.plain(3, self.enabled)
-        writer.plain(2, self.name)
-        writer.plain(1, self.idempotencyKey)
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.idempotencyKey = try reader.plain(1)
-        self.name = try reader.plain(2)
-        self.enabled = try reader.plain(3)
-        self.language = try reader.plain(4)
-    }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "enabled", 4: "language"] }
-}
-
-/// A change of the caller's own details. Absent fields stay unchanged.
+/// A change of a person's own details. Absent fields stay unchanged.
 public struct SetPreferencesRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
@@ -2134,10 +2107,17 @@ public struct SetPreferencesRequest: Hashable, Sendable, CallMessage {
     public var signature: String?
     /// See `Principal.language`.
     public var language: String?
+    /// True to get emails about assignments, replies and mentions while offline. That needs an email
+    /// address.
+    public var emailNotifications: Bool?
+    /// The person's name in the directory. The default is the caller.
+    public var name: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.name)
+        writer.optional(5, self.emailNotifications)
         writer.optional(4, self.language)
         writer.optional(3, self.signature)
         writer.optional(2, self.displayName)
@@ -2149,9 +2129,11 @@ public struct SetPreferencesRequest: Hashable, Sendable, CallMessage {
         self.displayName = try reader.optional(2)
         self.signature = try reader.optional(3)
         self.language = try reader.optional(4)
+        self.emailNotifications = try reader.optional(5)
+        self.name = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "display_name", 3: "signature", 4: "language"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "display_name", 3: "signature", 4: "language", 5: "email_notifications", 6: "name"] }
 }
 
 /// The methods of `casecluster.v1.Directory`.
@@ -2160,7 +2142,6 @@ package enum DirectoryMethods {
     package static let removePrincipal = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemovePrincipal")
     package static let listPrincipals = ProtocolMethod<ListDirectoryRequest, ListPrincipalsResponse>(path: "/casecluster.v1.Directory/ListPrincipals")
     package static let setPresence = ProtocolMethod<SetPresenceRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetPresence")
-    package static let setEmailNotifications = ProtocolMethod<SetEmailNotificationsRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetEmailNotifications")
     package static let setPreferences = ProtocolMethod<SetPreferencesRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/SetPreferences")
     package static let here = ProtocolMethod<HereRequest, HereResponse>(path: "/casecluster.v1.Directory/Here")
     package static let me = ProtocolMethod<MeRequest, Principal>(path: "/casecluster.v1.Directory/Me")

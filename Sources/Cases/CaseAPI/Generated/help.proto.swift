@@ -2,37 +2,52 @@
 
 import Primitives
 
-/// No options.
+/// A request for a page of the public articles.
 public struct ListPublicArticlesRequest: Hashable, Sendable, CallMessage {
+    /// The most articles on the page, from 1 to 500. The default is 500.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
+
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.pageToken)
+        writer.plain(1, self.pageSize)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.pageSize = try reader.plain(1)
+        self.pageToken = try reader.plain(2)
     }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_size", 2: "page_token"] }
 }
 
 /// A question.
 public struct SearchPublicArticlesRequest: Hashable, Sendable, CallMessage {
     /// The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
     public var text: String = ""
-    /// The most articles to return, from 1 to 20. 0 selects the default of 3.
-    public var limit: UInt32 = 0
+    /// The most articles on the page, from 1 to 20. The default is 3.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.limit)
+        writer.plain(3, self.pageToken)
+        writer.plain(2, self.pageSize)
         writer.plain(1, self.text)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.text = try reader.plain(1)
-        self.limit = try reader.plain(2)
+        self.pageSize = try reader.plain(2)
+        self.pageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "limit"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "page_size", 3: "page_token"] }
 }
 
 /// Names an article.
@@ -55,8 +70,10 @@ public struct ReadPublicArticleRequest: Hashable, Sendable, CallMessage {
 
 /// Some public articles, and the facts that a page shows around them.
 public struct PublicArticles: Hashable, Sendable, CallMessage {
-    /// At most 500.
+    /// The articles.
     public var articles: [PublicArticle] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The name by which customers know the company. May be empty.
     public var company: String = ""
     /// The code of the company's language, such as "sv".
@@ -73,6 +90,7 @@ public struct PublicArticles: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.unlessEmpty(232, self.brand)
+        writer.plain(7, self.nextPageToken)
         writer.plain(6, self.email)
         writer.plain(4, self.widget)
         writer.plain(3, self.language)
@@ -86,10 +104,11 @@ public struct PublicArticles: Hashable, Sendable, CallMessage {
         self.language = try reader.plain(3)
         self.widget = try reader.plain(4)
         self.email = try reader.plain(6)
+        self.nextPageToken = try reader.plain(7)
         if let value: Brand = try reader.optional(232) { self.brand = value }
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles", 2: "company", 3: "language", 4: "widget", 6: "email", 232: "brand"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles", 7: "next_page_token", 2: "company", 3: "language", 4: "widget", 6: "email", 232: "brand"] }
 }
 
 /// An article as customers see it.

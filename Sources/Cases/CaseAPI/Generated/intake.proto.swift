@@ -127,20 +127,24 @@ public struct SubmitResponse: Hashable, Sendable, CallMessage {
 
 /// Asks for refused mails.
 public struct RefusedRequest: Hashable, Sendable, CallMessage {
-    /// The maximum number of mails, from 1 to 500. 0 selects the default of 100.
-    public var limit: UInt32 = 0
+    /// The most emails on the page, from 1 to 500. The default is 100.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.limit)
+        writer.plain(2, self.pageToken)
+        writer.plain(1, self.pageSize)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.limit = try reader.plain(1)
+        self.pageSize = try reader.plain(1)
+        self.pageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "limit"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_size", 2: "page_token"] }
 }
 
 /// A refused mail, for which no case was created.
@@ -173,18 +177,22 @@ public struct RefusedMail: Hashable, Sendable, CallMessage {
 public struct RefusedResponse: Hashable, Sendable, CallMessage {
     /// The mails, newest first.
     public var mails: [RefusedMail] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.mails)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.mails = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mails", 2: "next_page_token"] }
 }
 
 /// Adds or removes the sample cases.

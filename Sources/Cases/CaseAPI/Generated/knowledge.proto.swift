@@ -134,36 +134,48 @@ public struct ListArticlesResponse: Hashable, Sendable, CallMessage {
 public struct ArticleVersionsRequest: Hashable, Sendable, CallMessage {
     /// The article's name. Required.
     public var name: String = ""
+    /// The most versions on the page, from 1 to 500. The default is 100.
+    public var pageSize: UInt32 = 0
+    /// The `next_page_token` of the previous page.
+    public var pageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.pageToken)
+        writer.plain(2, self.pageSize)
         writer.plain(1, self.name)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
+        self.pageSize = try reader.plain(2)
+        self.pageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "page_size", 3: "page_token"] }
 }
 
 /// The versions of an article.
 public struct ArticleVersionsResponse: Hashable, Sendable, CallMessage {
     /// Newest first, beginning with the current one.
     public var versions: [Article] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.versions)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.versions = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "versions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "versions", 2: "next_page_token"] }
 }
 
 /// A request to add or replace an article.

@@ -180,8 +180,10 @@ public enum CaseChannel: UInt8, ProtoEnumeration {
     case chat = 2
     /// Telephone.
     case call = 3
-    /// A program or web form that uses this protocol.
+    /// A call of this API, also by staff who create a case in the desk.
     case api = 4
+    /// The contact form of a widget, or the form on the customer's own page.
+    case webForm = 5
 
     public var label: String {
         switch self {
@@ -189,6 +191,7 @@ public enum CaseChannel: UInt8, ProtoEnumeration {
         case .chat: "chat"
         case .call: "call"
         case .api: "api"
+        case .webForm: "web-form"
         }
     }
 }
@@ -497,21 +500,20 @@ public enum EntryKind: UInt8, ProtoEnumeration {
     case survey = 8
     /// Content was erased.
     case erased = 9
-    /// The delivery outcome of a mail. `from` identifies the mailed entry, and `to` is the recipient.
-    /// The text is the failure reason, or empty on success. If `field` is `emailed` or `no-address`, the
-    /// entry instead records the email with a chat's unseen replies, or that none could be sent.
-    /// Staff only.
+    /// The outcome of the email of the entry `entry` to the recipient `to`. The text is the reason for
+    /// a failure, and empty on success. If `field` is `emailed` or `no-address`, the entry instead
+    /// records the email with a chat's unseen replies, or that none could be sent. Staff only.
     case delivery = 10
     /// An AI agent's draft of an answer. Staff only.
     case draft = 15
-    /// A review. `to` holds the rating, and the text holds the remarks. Staff only.
+    /// A review. `new_value` holds the rating, and the text holds the remarks. Staff only.
     case review = 16
-    /// A supervisor removed the entry with the number `from`, or its attachment at the position `to`.
+    /// A supervisor removed the entry `entry`, or only its attachment `attachment`.
     /// If `field` is "words", they removed chosen words instead. Staff only.
     case redaction = 145
     /// A step of a scheduled reply, which `field` names. `scheduled` has the reply, and its time in
-    /// `to`. `held` has a `HoldReason` in `to`. `sent` and `discarded` end it. Staff only, and AI agents
-    /// get no content.
+    /// `new_value`. `held` has a `HoldReason` in `new_value`. `sent` and `discarded` end it. Staff only,
+    /// and AI agents get no content.
     case scheduledReply = 150
 
     public var label: String {
@@ -530,6 +532,35 @@ public enum EntryKind: UInt8, ProtoEnumeration {
         case .review: "review"
         case .redaction: "redaction"
         case .scheduledReply: "scheduled-reply"
+        }
+    }
+}
+
+/// The kind of person or program behind an entry.
+public enum AuthorType: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The case's customer, or an earlier one.
+    case customer = 1
+    /// Another sender from outside the help desk, such as a supplier or a person in Cc.
+    case thirdParty = 2
+    /// A member of staff: an agent, a supervisor or a reviewer.
+    case agent = 3
+    /// An AI agent.
+    case aiAgent = 4
+    /// An integration that acts in its own name.
+    case integration = 5
+    /// The help desk itself: a timer, a trigger, an acknowledgement, or a phone system's report.
+    case system = 6
+
+    public var label: String {
+        switch self {
+        case .customer: "customer"
+        case .thirdParty: "third-party"
+        case .agent: "agent"
+        case .aiAgent: "ai-agent"
+        case .integration: "integration"
+        case .system: "system"
         }
     }
 }
@@ -1044,6 +1075,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var idText: String = ""
         internal var number: CaseNumber = 0
+        internal var url: String = ""
         internal var version: UInt64 = 0
         internal var statusIfKnown: CaseStatus?
         internal var title: String = ""
@@ -1106,6 +1138,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(420, self.url)
             writer.plain(340, self.isUnverified)
             writer.plain(330, self.number)
             writer.plain(320, self.rankedAtMs)
@@ -1229,6 +1262,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.rankedAtMs = try reader.plain(320)
             self.number = try reader.plain(330)
             self.isUnverified = try reader.plain(340)
+            self.url = try reader.plain(420)
         }
     }
 
@@ -1244,6 +1278,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public var number: CaseNumber {
         get { box.value.number }
         _modify { Box.makeUnique(&box); yield &box.value.number }
+    }
+    /// The case's page in the desk, or for the customer their own page of it. It begins with the
+    /// setting `public-url`. While that is empty, it begins with the address of the node that answers.
+    public var url: String {
+        get { box.value.url }
+        _modify { Box.makeUnique(&box); yield &box.value.url }
     }
     /// Increases by one with every accepted command.
     public var version: UInt64 {
@@ -1509,7 +1549,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.spam }
         _modify { Box.makeUnique(&box); yield &box.value.spam }
     }
-    /// Set if the case began in a widget: in its chat if the channel is chat, else in its web form.
+    /// Set if the case began in a widget's chat or web form.
     public var visitor: Visitor? {
         get { box.value.visitor }
         _modify { Box.makeUnique(&box); yield &box.value.visitor }
@@ -1572,7 +1612,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 340: "is_unverified", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 420: "url", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 340: "is_unverified", 240: "mentions"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -1837,8 +1877,8 @@ public struct LastMessage: Hashable, Sendable, CallMessage {
 
 /// A mail to the customer that has not been delivered yet.
 public struct PendingDelivery: Hashable, Sendable, CallMessage {
-    /// The number of the history entry being mailed.
-    public var number: UInt64 = 0
+    /// The number of the entry that the email holds.
+    public var entry: UInt64 = 0
     /// The number of delivery attempts so far.
     public var tries: UInt32 = 0
     /// The time of the next attempt.
@@ -1863,11 +1903,11 @@ public struct PendingDelivery: Hashable, Sendable, CallMessage {
         writer.plain(4, self.problem)
         writer.plain(3, self.nextAtMs)
         writer.plain(2, self.tries)
-        writer.plain(1, self.number)
+        writer.plain(1, self.entry)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.number = try reader.plain(1)
+        self.entry = try reader.plain(1)
         self.tries = try reader.plain(2)
         self.nextAtMs = try reader.plain(3)
         self.problem = try reader.plain(4)
@@ -1876,7 +1916,7 @@ public struct PendingDelivery: Hashable, Sendable, CallMessage {
         self.copy = try reader.plain(7)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "tries", 3: "next_at", 4: "problem", 5: "case_id", 6: "since", 7: "copy"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "tries", 3: "next_at", 4: "problem", 5: "case_id", 6: "since", 7: "copy"] }
 
     /// The case that the mail belongs to.
     public var caseID: CaseID {
@@ -1898,22 +1938,28 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
     /// True if a supervisor has removed the file. Its name is then "[redacted]", and its size 0. The item
     /// stays, so that the message's other attachments keep their positions.
     public var isRedacted: Bool
+    /// A GET of this URL with `Authorization: Bearer TOKEN` returns all the bytes. Set in an entry,
+    /// unless the attachment is redacted. It begins as `Case.url` does.
+    public var url: String
 
     public init(
         fileName: String = "",
         mediaType: String = "",
         byteCount: UInt64 = 0,
         sha256: SHA256Digest,
-        isRedacted: Bool = false
+        isRedacted: Bool = false,
+        url: String = ""
     ) {
         self.fileName = fileName
         self.mediaType = mediaType
         self.byteCount = byteCount
         self.sha256 = sha256
         self.isRedacted = isRedacted
+        self.url = url
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(420, self.url)
         writer.plain(145, self.isRedacted)
         writer.plain(4, self.sha256)
         writer.plain(3, self.byteCount)
@@ -1927,6 +1973,7 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
         self.byteCount = try reader.plain(3)
         self.sha256 = try reader.plain(4)
         self.isRedacted = try reader.plain(145)
+        self.url = try reader.plain(420)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
@@ -1935,10 +1982,47 @@ public struct Attachment: Hashable, Sendable, ProtoMessage {
         guard left.byteCount == right.byteCount else { return false }
         guard left.sha256 == right.sha256 else { return false }
         guard left.isRedacted == right.isRedacted else { return false }
+        guard left.url.hasSameBytes(as: right.url) else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256", 145: "is_redacted"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "file_name", 2: "media_type", 3: "byte_count", 4: "sha256", 145: "is_redacted", 420: "url"] }
+}
+
+/// The person or program that wrote a message or made a change.
+public struct Author: Hashable, Sendable, CallMessage {
+    /// The kind of author.
+    public var type: AuthorType?
+    /// The user's name in the directory, or the customer's identity. Null for a third party and for
+    /// the system.
+    public var id: String = ""
+    /// The display name, if it is known. A sender of an email chooses their own.
+    public var name: String = ""
+    /// The email address, if it is known. Customers do not get that of a member of staff.
+    public var email: String = ""
+    /// True if the author signed in through a link that was sent to `email`. That does not prove who
+    /// they are, because emails can be forwarded.
+    public var byLink: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.byLink)
+        writer.plain(4, self.email)
+        writer.plain(3, self.name)
+        writer.plain(2, self.id)
+        writer.optional(1, self.type)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.type = try reader.known(1)
+        self.id = try reader.plain(2)
+        self.name = try reader.plain(3)
+        self.email = try reader.plain(4)
+        self.byLink = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "type", 2: "id", 3: "name", 4: "email", 5: "by_link"] }
 }
 
 /// One item of a case's history.
@@ -1948,20 +2032,29 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var version: UInt64 = 0
         internal var kind: EntryKind?
         internal var atMs: Int64 = 0
-        internal var actor: String = ""
+        internal var author: Author = .init()
         internal var role: Role?
         internal var action: String = ""
         internal var staffOnly: Bool = false
         internal var text: String = ""
         internal var plainText: String?
         internal var field: String = ""
-        internal var from: String = ""
-        internal var to: String = ""
+        internal var oldValue: String = ""
+        internal var newValue: String = ""
+        internal var entry: UInt64 = 0
+        internal var attachment: UInt32 = 0
         internal var attachments: [Attachment] = []
+        internal var channel: CaseChannel?
+        internal var messageID: String = ""
+        internal var to: [String] = []
+        internal var cc: [String] = []
+        internal var bcc: [String] = []
+        internal var senderVerified: Bool?
+        internal var isReply: Bool?
+        internal var mentioned: [String] = []
+        internal var notMentioned: [String] = []
         internal var interaction: [NamedValue] = []
         internal var hasRaw: Bool = false
-        internal var actorName: String = ""
-        internal var linkSentTo: String = ""
         internal var chat: [ChatLine] = []
         internal var html: String = ""
         internal var arrivedAtMs: Int64 = 0
@@ -1976,6 +2069,18 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.repeated(431, self.notMentioned)
+            writer.repeated(430, self.mentioned)
+            writer.optional(429, self.isReply)
+            writer.optional(428, self.senderVerified)
+            writer.repeated(427, self.bcc)
+            writer.repeated(426, self.cc)
+            writer.repeated(425, self.to)
+            writer.plain(424, self.messageID)
+            writer.optional(423, self.channel)
+            writer.plain(422, self.attachment)
+            writer.plain(421, self.entry)
+            writer.unlessEmpty(420, self.author)
             writer.plain(340, self.isUnverified)
             writer.plain(330, self.otherNumber)
             writer.optional(205, self.plainText)
@@ -1987,19 +2092,16 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(28, self.arrivedAtMs)
             writer.plain(27, self.html)
             writer.repeated(26, self.chat)
-            writer.plain(25, self.linkSentTo)
-            writer.plain(16, self.actorName)
             writer.plain(15, self.hasRaw)
             writer.repeated(14, self.interaction)
             writer.repeated(13, self.attachments)
-            writer.plain(12, self.to)
-            writer.plain(11, self.from)
+            writer.plain(12, self.newValue)
+            writer.plain(11, self.oldValue)
             writer.plain(10, self.field)
             writer.plain(9, self.text)
             writer.plain(8, self.staffOnly)
             writer.plain(7, self.action)
             writer.optional(6, self.role)
-            writer.plain(5, self.actor)
             writer.plain(4, self.atMs)
             writer.optional(3, self.kind)
             writer.plain(2, self.version)
@@ -2011,19 +2113,16 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.version = try reader.plain(2)
             self.kind = try reader.known(3)
             self.atMs = try reader.plain(4)
-            self.actor = try reader.plain(5)
             self.role = try reader.known(6)
             self.action = try reader.plain(7)
             self.staffOnly = try reader.plain(8)
             self.text = try reader.plain(9)
             self.field = try reader.plain(10)
-            self.from = try reader.plain(11)
-            self.to = try reader.plain(12)
+            self.oldValue = try reader.plain(11)
+            self.newValue = try reader.plain(12)
             self.attachments = try reader.repeated(13)
             self.interaction = try reader.repeated(14)
             self.hasRaw = try reader.plain(15)
-            self.actorName = try reader.plain(16)
-            self.linkSentTo = try reader.plain(25)
             self.chat = try reader.repeated(26)
             self.html = try reader.plain(27)
             self.arrivedAtMs = try reader.plain(28)
@@ -2035,6 +2134,18 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.plainText = try reader.optional(205)
             self.otherNumber = try reader.plain(330)
             self.isUnverified = try reader.plain(340)
+            if let value: Author = try reader.optional(420) { self.author = value }
+            self.entry = try reader.plain(421)
+            self.attachment = try reader.plain(422)
+            self.channel = try reader.known(423)
+            self.messageID = try reader.plain(424)
+            self.to = try reader.repeated(425)
+            self.cc = try reader.repeated(426)
+            self.bcc = try reader.repeated(427)
+            self.senderVerified = try reader.optional(428)
+            self.isReply = try reader.optional(429)
+            self.mentioned = try reader.repeated(430)
+            self.notMentioned = try reader.repeated(431)
         }
     }
 
@@ -2061,12 +2172,12 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.atMs }
         _modify { Box.makeUnique(&box); yield &box.value.atMs }
     }
-    /// The principal who performed the action.
-    public var actor: String {
-        get { box.value.actor }
-        _modify { Box.makeUnique(&box); yield &box.value.actor }
+    /// The person or program that wrote the message or made the change.
+    public var author: Author {
+        get { box.value.author }
+        _modify { Box.makeUnique(&box); yield &box.value.author }
     }
-    /// The actor's role.
+    /// The role under which the rules took the command. The desk tells channels from timers by it.
     public var role: Role? {
         get { box.value.role }
         _modify { Box.makeUnique(&box); yield &box.value.role }
@@ -2098,25 +2209,83 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.field }
         _modify { Box.makeUnique(&box); yield &box.value.field }
     }
-    /// The old value. A status is given by name.
-    public var from: String {
-        get { box.value.from }
-        _modify { Box.makeUnique(&box); yield &box.value.from }
+    /// The value before the change. A status is given by name.
+    public var oldValue: String {
+        get { box.value.oldValue }
+        _modify { Box.makeUnique(&box); yield &box.value.oldValue }
     }
-    /// The new value.
-    public var to: String {
-        get { box.value.to }
-        _modify { Box.makeUnique(&box); yield &box.value.to }
+    /// The value after the change.
+    public var newValue: String {
+        get { box.value.newValue }
+        _modify { Box.makeUnique(&box); yield &box.value.newValue }
+    }
+    /// The number of the earlier entry that a delivery or a redaction is about.
+    public var entry: UInt64 {
+        get { box.value.entry }
+        _modify { Box.makeUnique(&box); yield &box.value.entry }
+    }
+    /// The position of the attachment that a redaction removed from `entry`, starting at 1.
+    public var attachment: UInt32 {
+        get { box.value.attachment }
+        _modify { Box.makeUnique(&box); yield &box.value.attachment }
     }
     /// The files attached to the message.
     public var attachments: [Attachment] {
         get { box.value.attachments }
         _modify { Box.makeUnique(&box); yield &box.value.attachments }
     }
-    /// Details of the mail, chat or call in which the message arrived, such as its channel and
-    /// Message-ID. An email has one `to`, `cc` or, for staff only, `bcc` for each recipient.
-    /// A note has one `mentioned` for each person whom it mentions, and one `not-mentioned` for each
-    /// whom it names but who may not read the case.
+    /// The channel of an email, a web form's message, or the record of a chat or call. Null for other
+    /// entries, also for the messages of a live chat.
+    public var channel: CaseChannel? {
+        get { box.value.channel }
+        _modify { Box.makeUnique(&box); yield &box.value.channel }
+    }
+    /// The email's Message-ID without its angle brackets, or the ID of the chat or call.
+    public var messageID: String {
+        get { box.value.messageID }
+        _modify { Box.makeUnique(&box); yield &box.value.messageID }
+    }
+    /// The email's recipients apart from `cc` and `bcc`, or the number or widget that was contacted.
+    public var to: [String] {
+        get { box.value.to }
+        _modify { Box.makeUnique(&box); yield &box.value.to }
+    }
+    /// The email's Cc recipients.
+    public var cc: [String] {
+        get { box.value.cc }
+        _modify { Box.makeUnique(&box); yield &box.value.cc }
+    }
+    /// The Bcc recipients of an outgoing email. Staff only.
+    public var bcc: [String] {
+        get { box.value.bcc }
+        _modify { Box.makeUnique(&box); yield &box.value.bcc }
+    }
+    /// For an incoming email: true if a trusted mail server has confirmed the sender's address. Null
+    /// for other entries.
+    public var senderVerified: Bool? {
+        get { box.value.senderVerified }
+        _modify { Box.makeUnique(&box); yield &box.value.senderVerified }
+    }
+    /// For an email of a third party or a delivery report: true if it answers one of the case's emails.
+    /// Null for other entries.
+    public var isReply: Bool? {
+        get { box.value.isReply }
+        _modify { Box.makeUnique(&box); yield &box.value.isReply }
+    }
+    /// The users whom a note @mentions.
+    public var mentioned: [String] {
+        get { box.value.mentioned }
+        _modify { Box.makeUnique(&box); yield &box.value.mentioned }
+    }
+    /// The users whom a note names with @, but who may not read the case. They were not notified.
+    public var notMentioned: [String] {
+        get { box.value.notMentioned }
+        _modify { Box.makeUnique(&box); yield &box.value.notMentioned }
+    }
+    /// Further details of the email, chat or call. An email may have `sent_at`, `language`,
+    /// `reply_to`, `sent_via` (the mailer or group that passed it on), `quoted_lines` (left out of
+    /// `text`), `automated`, and `sender_warning` (`forged` or `own_address`). A call has `from`,
+    /// `direction`, `started_at` and `ended_at`. Expect others.
     public var interaction: [NamedValue] {
         get { box.value.interaction }
         _modify { Box.makeUnique(&box); yield &box.value.interaction }
@@ -2126,24 +2295,14 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.hasRaw }
         _modify { Box.makeUnique(&box); yield &box.value.hasRaw }
     }
-    /// The actor's display name, if the actor is a staff member who has one.
-    public var actorName: String {
-        get { box.value.actorName }
-        _modify { Box.makeUnique(&box); yield &box.value.actorName }
-    }
-    /// If the actor signed in through a link in a mail, this is the address that the mail was sent to.
-    /// Otherwise empty. It does not prove the actor's identity, because mail can be forwarded.
-    public var linkSentTo: String {
-        get { box.value.linkSentTo }
-        _modify { Box.makeUnique(&box); yield &box.value.linkSentTo }
-    }
     /// The individual lines of a chat. `text` holds the same chat as a transcript.
     public var chat: [ChatLine] {
         get { box.value.chat }
         _modify { Box.makeUnique(&box); yield &box.value.chat }
     }
     /// The text as HTML that is safe to embed. Empty for a plain-text message. Instead of `src`, each
-    /// `img` element has `data-file` (an index into `attachments`) or `data-src` (a remote URL).
+    /// `img` element has `data-attachment` (a position in `attachments`, starting at 1) or `data-src`
+    /// (a remote URL).
     public var html: String {
         get { box.value.html }
         _modify { Box.makeUnique(&box); yield &box.value.html }
@@ -2202,7 +2361,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 5: "actor", 6: "role", 7: "action", 8: "staff_only", 9: "text", 205: "plain_text", 10: "field", 11: "from", 12: "to", 13: "attachments", 14: "interaction", 15: "has_raw", 16: "actor_name", 25: "link_sent_to", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 420: "author", 6: "role", 7: "action", 8: "staff_only", 9: "text", 205: "plain_text", 10: "field", 11: "old_value", 12: "new_value", 421: "entry", 422: "attachment", 13: "attachments", 423: "channel", 424: "message_id", 425: "to", 426: "cc", 427: "bcc", 428: "sender_verified", 429: "is_reply", 430: "mentioned", 431: "not_mentioned", 14: "interaction", 15: "has_raw", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number"] }
 }
 
 /// A line of a chat.

@@ -167,7 +167,7 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.to }
         _modify { Box.makeUnique(&box); yield &box.value.to }
     }
-    /// Condition: the channel. The web form's is `CHANNEL_API`.
+    /// Condition: the channel.
     public var channels: [CaseChannel] {
         get { box.value.channels }
         _modify { Box.makeUnique(&box); yield &box.value.channels }

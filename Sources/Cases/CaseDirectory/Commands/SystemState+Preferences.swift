@@ -17,7 +17,7 @@ extension SystemState {
         guard var entry = principal(id) else { throw .notFound(field: "name", id: id.rawValue) }
         guard preferences.hasEmailNotifications != true || !entry.email.isEmpty else {
             throw .invalid(
-                field: "enabled",
+                field: "email_notifications",
                 reason: "needs an email address, which an admin can add"
             )
         }

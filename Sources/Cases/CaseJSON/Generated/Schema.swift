@@ -7,7 +7,7 @@ enum Role 0 ROLE_UNSPECIFIED 1 ROLE_REQUESTER 2 ROLE_AGENT 3 ROLE_SUPERVISOR 4 R
 enum ListOrder 0 LIST_ORDER_UNSPECIFIED 1 LIST_ORDER_CREATED_DESCENDING 2 LIST_ORDER_CREATED 3 LIST_ORDER_QUEUE 4 LIST_ORDER_CHANGED_DESCENDING 5 LIST_ORDER_DUE 6 LIST_ORDER_LIVE_FIRST 7 LIST_ORDER_WORK
 enum Priority 0 PRIORITY_UNSPECIFIED 1 PRIORITY_LOW 2 PRIORITY_NORMAL 3 PRIORITY_HIGH 4 PRIORITY_URGENT
 enum WorkStage 0 WORK_STAGE_UNSPECIFIED 1 WORK_STAGE_UNASSIGNED 2 WORK_STAGE_TO_ANSWER 3 WORK_STAGE_OFFERED 4 WORK_STAGE_TO_FOLLOW_UP 5 WORK_STAGE_PENDING 6 WORK_STAGE_PARKED 7 WORK_STAGE_DONE
-enum Channel 0 CHANNEL_UNSPECIFIED 1 CHANNEL_EMAIL 2 CHANNEL_CHAT 3 CHANNEL_CALL 4 CHANNEL_API
+enum Channel 0 CHANNEL_UNSPECIFIED 1 CHANNEL_EMAIL 2 CHANNEL_CHAT 3 CHANNEL_CALL 4 CHANNEL_API 5 CHANNEL_WEB_FORM
 enum LinkKind 0 LINK_KIND_UNSPECIFIED 1 LINK_KIND_FOLLOW_UP_OF 2 LINK_KIND_RELATED_TO 3 LINK_KIND_FOLLOWED_UP_BY 4 LINK_KIND_MERGED_INTO 5 LINK_KIND_MERGED_FROM
 enum SpamReason 0 SPAM_REASON_UNSPECIFIED 1 SPAM_REASON_TRIGGER 2 SPAM_REASON_BLOCKED_SENDER 3 SPAM_REASON_MARKED 4 SPAM_REASON_SUSPENDED 5 SPAM_REASON_HONEYPOT
 enum HandOverReason 0 HAND_OVER_REASON_UNSPECIFIED 1 HAND_OVER_REASON_ASKED_FOR_PERSON 2 HAND_OVER_REASON_URGENT 3 HAND_OVER_REASON_LEGAL 4 HAND_OVER_REASON_NO_MATCH 6 HAND_OVER_REASON_TRIED_TWICE 7 HAND_OVER_REASON_EMAIL_REPLY 8 HAND_OVER_REASON_SILENCE 9 HAND_OVER_REASON_REJECTED 11 HAND_OVER_REASON_UNAVAILABLE 12 HAND_OVER_REASON_TAKEN_OVER 13 HAND_OVER_REASON_OTHER 15 HAND_OVER_REASON_LATE 17 HAND_OVER_REASON_LEFT
@@ -19,6 +19,7 @@ enum CallState 0 CALL_STATE_UNSPECIFIED 1 CALL_STATE_RINGING 2 CALL_STATE_ANSWER
 enum Scoring 0 SCORING_UNSPECIFIED 1 SCORING_PIECES 2 SCORING_MIXED
 enum HelpReason 0 HELP_REASON_UNSPECIFIED 1 HELP_REASON_ANSWER_LATE 2 HELP_REASON_SOLUTION_LATE 3 HELP_REASON_URGENT
 enum EntryKind 0 ENTRY_KIND_UNSPECIFIED 1 ENTRY_KIND_CREATED 2 ENTRY_KIND_COMMENT 3 ENTRY_KIND_NOTE 4 ENTRY_KIND_STATUS 5 ENTRY_KIND_ASSIGNMENT 6 ENTRY_KIND_FIELD 7 ENTRY_KIND_INTERACTION 8 ENTRY_KIND_SURVEY 9 ENTRY_KIND_ERASED 10 ENTRY_KIND_DELIVERY 15 ENTRY_KIND_DRAFT 16 ENTRY_KIND_REVIEW 145 ENTRY_KIND_REDACTION 150 ENTRY_KIND_SCHEDULED_REPLY
+enum AuthorType 0 AUTHOR_TYPE_UNSPECIFIED 1 AUTHOR_TYPE_CUSTOMER 2 AUTHOR_TYPE_THIRD_PARTY 3 AUTHOR_TYPE_AGENT 4 AUTHOR_TYPE_AI_AGENT 5 AUTHOR_TYPE_INTEGRATION 6 AUTHOR_TYPE_SYSTEM
 enum RestoreStage 0 RESTORE_STAGE_UNSPECIFIED 1 RESTORE_STAGE_CLOSED 2 RESTORE_STAGE_OPENING 3 RESTORE_STAGE_READ_ONLY
 enum ProblemKind 0 PROBLEM_KIND_UNSPECIFIED 1 PROBLEM_KIND_MAILBOX 2 PROBLEM_KIND_RELAY 3 PROBLEM_KIND_BACKUP 4 PROBLEM_KIND_DISK 5 PROBLEM_KIND_CERTIFICATE 6 PROBLEM_KIND_NODE_DOWN 7 PROBLEM_KIND_QUEUE_WITHOUT_AGENTS 8 PROBLEM_KIND_SEARCH_INDEX 9 PROBLEM_KIND_EMBEDDINGS 10 PROBLEM_KIND_LANGUAGE_MODEL 11 PROBLEM_KIND_WEBHOOK 15 PROBLEM_KIND_DAMAGED_DATA 17 PROBLEM_KIND_SUSPENDED_CASES
 enum Presence 0 PRESENCE_UNSPECIFIED 1 PRESENCE_AVAILABLE 2 PRESENCE_AWAY 3 PRESENCE_OFFLINE
@@ -56,6 +57,7 @@ message Draft
 message LastMessage
 message Delivery
 message Attachment
+message Author
 message Entry
 message ChatLine
 message Receipt
@@ -133,7 +135,6 @@ message RotateTokenKeyRequest
 message Token
 message ListTokensResponse
 message SetupProgress
-message SetEmailNotificationsRequest
 message SetPreferencesRequest
 message Trigger
 message ListTriggersRequest
@@ -283,6 +284,7 @@ message TestEndpointsRequest
 message TestEndpointsResponse
 message EndpointTest
 message AssistantReportRequest
+message AssistantListRequest
 message AssistantReport
 message HandOverCount
 message ArticleCounts
@@ -457,6 +459,7 @@ field Case 310 is_rejected isRejected bool plain
 field Case 320 ranked_at rankedAt int64 plain
 field Case 330 number number uint64 plain
 field Case 340 is_unverified isUnverified bool plain
+field Case 420 url url string plain
 field Mention 1 name name string plain
 field Mention 2 by by string plain
 field Mention 3 entry entry uint64 plain
@@ -493,7 +496,7 @@ field LastMessage 2 from from string plain
 field LastMessage 3 customers customers bool plain
 field LastMessage 4 at at int64 plain
 field LastMessage 5 from_name fromName string plain
-field Delivery 1 number number uint64 plain
+field Delivery 1 entry entry uint64 plain
 field Delivery 2 tries tries uint32 plain
 field Delivery 3 next_at nextAt int64 plain
 field Delivery 4 problem problem string plain
@@ -505,23 +508,26 @@ field Attachment 2 media_type mediaType string plain
 field Attachment 3 byte_count byteCount uint64 plain
 field Attachment 4 sha256 sha256 bytes plain
 field Attachment 145 is_redacted isRedacted bool plain
+field Attachment 420 url url string plain
+field Author 1 type type AuthorType plain
+field Author 2 id id string plain
+field Author 3 name name string plain
+field Author 4 email email string plain
+field Author 5 by_link byLink bool plain
 field Entry 1 number number uint64 plain
 field Entry 2 version version uint64 plain
 field Entry 3 kind kind EntryKind plain
 field Entry 4 at at int64 plain
-field Entry 5 actor actor string plain
 field Entry 6 role role Role plain
 field Entry 7 action action string plain
 field Entry 8 staff_only staffOnly bool plain
 field Entry 9 text text string plain
 field Entry 10 field field string plain
-field Entry 11 from from string plain
-field Entry 12 to to string plain
+field Entry 11 old_value oldValue string plain
+field Entry 12 new_value newValue string plain
 field Entry 13 attachments attachments Attachment repeated
 field Entry 14 interaction interaction NamedValue repeated
 field Entry 15 has_raw hasRaw bool plain
-field Entry 16 actor_name actorName string plain
-field Entry 25 link_sent_to linkSentTo string plain
 field Entry 26 chat chat ChatLine repeated
 field Entry 27 html html string plain
 field Entry 28 arrived_at arrivedAt int64 plain
@@ -533,6 +539,18 @@ field Entry 191 hand_over handOver HandOverReason plain
 field Entry 205 plain_text plainText string optional
 field Entry 330 other_number otherNumber uint64 plain
 field Entry 340 is_unverified isUnverified bool plain
+field Entry 420 author author Author plain
+field Entry 421 entry entry uint64 plain
+field Entry 422 attachment attachment uint32 plain
+field Entry 423 channel channel Channel plain
+field Entry 424 message_id messageId string plain
+field Entry 425 to to string repeated
+field Entry 426 cc cc string repeated
+field Entry 427 bcc bcc string repeated
+field Entry 428 sender_verified senderVerified bool optional
+field Entry 429 is_reply isReply bool optional
+field Entry 430 mentioned mentioned string repeated
+field Entry 431 not_mentioned notMentioned string repeated
 field ChatLine 1 at at int64 plain
 field ChatLine 2 name name string plain
 field ChatLine 3 role role Role plain
@@ -665,9 +683,10 @@ field HereRequest 1 case_id caseId string plain
 field SetPresenceRequest 1 idempotency_key idempotencyKey string plain
 field SetPresenceRequest 2 name name string plain
 field SetPresenceRequest 3 presence presence Presence plain
-field ChangesRequest 1 below below uint64 plain
-field ChangesRequest 2 limit limit uint32 plain
+field ChangesRequest 2 page_size pageSize uint32 plain
+field ChangesRequest 3 page_token pageToken string plain
 field ChangesResponse 1 changes changes DirectoryChange repeated
+field ChangesResponse 2 next_page_token nextPageToken string plain
 field DirectoryChange 1 number number uint64 plain
 field DirectoryChange 2 at at int64 plain
 field DirectoryChange 3 by by string plain
@@ -710,7 +729,7 @@ field Queue 1 name name string plain
 field Queue 2 team team string plain
 field Queue 3 display_name displayName string plain
 field Queue 4 addresses addresses string repeated
-field Queue 5 comment_pends commentPends bool optional
+field Queue 5 keep_open keepOpen bool plain
 field Queue 6 acknowledges acknowledges bool optional
 field Queue 7 signature signature string plain
 field Queue 8 skills skills string repeated
@@ -841,14 +860,12 @@ field SetupProgress 7 backup backup bool plain
 field SetupProgress 8 chat chat bool plain
 field SetupProgress 9 form form bool plain
 field SetupProgress 10 articles articles bool plain
-field SetEmailNotificationsRequest 1 idempotency_key idempotencyKey string plain
-field SetEmailNotificationsRequest 2 name name string plain
-field SetEmailNotificationsRequest 3 enabled enabled bool plain
-field SetEmailNotificationsRequest 4 language language string plain
 field SetPreferencesRequest 1 idempotency_key idempotencyKey string plain
 field SetPreferencesRequest 2 display_name displayName string optional
 field SetPreferencesRequest 3 signature signature string optional
 field SetPreferencesRequest 4 language language string optional
+field SetPreferencesRequest 5 email_notifications emailNotifications bool optional
+field SetPreferencesRequest 6 name name string plain
 field Trigger 1 name name string plain
 field Trigger 2 position position uint32 plain
 field Trigger 3 disabled disabled bool plain
@@ -1054,9 +1071,11 @@ field CustomerResponse 3 next_page_token nextPageToken string plain
 field CustomerResponse 4 case_count caseCount uint64 plain
 field CustomerResponse 350 other_teams_case_count otherTeamsCaseCount uint64 plain
 field FindCustomersRequest 1 words words string plain
-field FindCustomersRequest 2 limit limit uint32 plain
+field FindCustomersRequest 2 page_size pageSize uint32 plain
 field FindCustomersRequest 3 profiles_only profilesOnly bool plain
+field FindCustomersRequest 4 page_token pageToken string plain
 field FindCustomersResponse 1 customers customers Customer repeated
+field FindCustomersResponse 2 next_page_token nextPageToken string plain
 field ListCustomersRequest 1 words words string plain
 field ListCustomersRequest 2 page_size pageSize uint32 plain
 field ListCustomersRequest 3 page_token pageToken string plain
@@ -1256,13 +1275,15 @@ field ListRequest 105 in_call inCall bool plain
 field ListRequest 240 mentions_me mentionsMe bool plain
 field CountRequest 1 lists lists ListRequest repeated
 field CountResponse 1 counts counts uint64 repeated
-field MailsRequest 1 limit limit uint32 plain
+field MailsRequest 1 page_size pageSize uint32 plain
+field MailsRequest 2 page_token pageToken string plain
 field MailsResponse 1 mails mails Delivery repeated
 field MailsResponse 2 count count uint64 plain
+field MailsResponse 3 next_page_token nextPageToken string plain
 field RetryMailsRequest 1 case_id caseId string plain
 field RetryMailsResponse 1 count count uint64 plain
 field PreviewEmailRequest 1 case_id caseId string plain
-field PreviewEmailRequest 2 number number uint64 plain
+field PreviewEmailRequest 2 entry entry uint64 plain
 field PreviewEmailRequest 3 settings settings NamedValue repeated
 field PreviewEmailRequest 4 queue queue string plain
 field PreviewEmailRequest 320 acknowledgement acknowledgement bool plain
@@ -1283,11 +1304,12 @@ field ListResponse 380 incomplete incomplete bool plain
 field ListReach 1 ended ended bool plain
 field ListReach 2 since since int64 plain
 field HistoryRequest 1 case_id caseId string plain
-field HistoryRequest 2 after_number afterNumber uint64 plain
+field HistoryRequest 2 after_entry afterEntry uint64 plain
 field HistoryRequest 3 page_size pageSize uint32 plain
 field HistoryRequest 4 whole_texts wholeTexts bool plain
+field HistoryRequest 5 page_token pageToken string plain
 field HistoryResponse 1 entries entries Entry repeated
-field HistoryResponse 2 more more bool plain
+field HistoryResponse 3 next_page_token nextPageToken string plain
 field VerifyRequest 1 case_id caseId string plain
 field VerifyResponse 1 valid valid bool plain
 field VerifyResponse 2 links links uint64 plain
@@ -1295,7 +1317,7 @@ field VerifyResponse 3 broken_version brokenVersion uint64 plain
 field VerifyResponse 4 head head bytes plain
 field VerifyResponse 5 erased erased uint64 plain
 field GetRawRequest 1 case_id caseId string plain
-field GetRawRequest 2 number number uint64 plain
+field GetRawRequest 2 entry entry uint64 plain
 field GetRawResponse 1 raw raw bytes plain
 field WatchRequest 1 resume_token resumeToken string plain
 field WatchRequest 2 from_start fromStart bool plain
@@ -1335,7 +1357,7 @@ field DeskRequest 5 entries entries uint64 plain
 field DeskRequest 6 customers_cases customersCases uint32 plain
 field DeskRequest 70 per_queue perQueue ListRequest optional
 field DeskRequest 210 views views bool plain
-field DeskRequest 211 after_number afterNumber uint64 plain
+field DeskRequest 211 after_entry afterEntry uint64 plain
 field DeskRequest 212 is_update isUpdate bool plain
 field DeskResponse 1 counts counts uint64 repeated
 field DeskResponse 2 waiting waiting QueueCount repeated
@@ -1367,8 +1389,8 @@ field UploadRequest 3 file_name fileName string plain
 field UploadRequest 4 content content bytes plain
 field UploadResponse 1 token token string plain
 field GetFileRequest 1 case_id caseId string plain
-field GetFileRequest 2 number number uint64 plain
-field GetFileRequest 3 index index uint32 plain
+field GetFileRequest 2 entry entry uint64 plain
+field GetFileRequest 3 attachment attachment uint32 plain
 field GetFileRequest 4 chunk chunk uint32 plain
 field GetFileResponse 1 file file Attachment optional
 field GetFileResponse 2 content content bytes plain
@@ -1491,6 +1513,9 @@ field EndpointTest 1 setting setting string plain
 field EndpointTest 2 error error string plain
 field EndpointTest 3 milliseconds milliseconds uint32 plain
 field AssistantReportRequest 1 days days uint32 plain
+field AssistantListRequest 1 days days uint32 plain
+field AssistantListRequest 2 page_size pageSize uint32 plain
+field AssistantListRequest 3 page_token pageToken string plain
 field AssistantReport 1 days days uint32 plain
 field AssistantReport 2 handled handled uint64 plain
 field AssistantReport 3 answered answered uint64 plain
@@ -1515,15 +1540,18 @@ field ArticleCounts 4 resolved resolved uint64 plain
 field ArticleCounts 5 handed_over handedOver uint64 plain
 field ArticleCounts 6 inserted inserted uint64 plain
 field ArticleCountsResponse 1 articles articles ArticleCounts repeated
+field ArticleCountsResponse 2 next_page_token nextPageToken string plain
 field AssistedCasesRequest 1 days days uint32 plain
 field AssistedCasesRequest 2 kind kind AssistedKind plain
 field AssistedCasesRequest 3 article article string plain
 field AssistedCasesRequest 4 reason reason HandOverReason plain
 field AssistedCasesRequest 5 page_token pageToken string plain
+field AssistedCasesRequest 6 page_size pageSize uint32 plain
 field AssistedCasesResponse 1 cases cases Case repeated
 field AssistedCasesResponse 2 next_page_token nextPageToken string plain
 field OpenQuestionsResponse 1 groups groups QuestionGroup repeated
 field OpenQuestionsResponse 2 is_limited isLimited bool plain
+field OpenQuestionsResponse 3 next_page_token nextPageToken string plain
 field QuestionGroup 1 questions questions OpenQuestion repeated
 field OpenQuestion 1 case_id caseId string plain
 field OpenQuestion 2 entry entry uint64 plain
@@ -1602,13 +1630,15 @@ field ReadmitRequest 1 node node string plain
 field DecommissionResponse 1 node_id nodeId uint64 plain
 field DecommissionResponse 2 replicas replicas uint32 plain
 field DecommissionResponse 3 removed removed bool plain
-field NightsRequest 1 count count uint32 plain
+field NightsRequest 1 page_size pageSize uint32 plain
+field NightsRequest 2 page_token pageToken string plain
 field Night 1 number number uint64 plain
 field Night 2 boundary boundary int64 plain
 field Night 3 shards_done shardsDone uint32 plain
 field Night 4 finished finished bool plain
 field Night 5 erase_after_years eraseAfterYears uint32 plain
 field NightsResponse 1 nights nights Night repeated
+field NightsResponse 2 next_page_token nextPageToken string plain
 field GroupLoad 1 group group uint32 plain
 field GroupLoad 2 leader leader uint64 plain
 field GroupLoad 3 leads leads bool plain
@@ -1640,14 +1670,18 @@ field LoadResponse 17 processor_ms processorMs uint64 plain
 field LoadResponse 18 groups groups GroupLoad repeated
 field UpgradeRequest 1 idempotency_key idempotencyKey string plain
 field UpgradeRequest 2 version version uint32 plain
+field ListPublicArticlesRequest 1 page_size pageSize uint32 plain
+field ListPublicArticlesRequest 2 page_token pageToken string plain
 field SearchPublicArticlesRequest 1 text text string plain
-field SearchPublicArticlesRequest 2 limit limit uint32 plain
+field SearchPublicArticlesRequest 2 page_size pageSize uint32 plain
+field SearchPublicArticlesRequest 3 page_token pageToken string plain
 field ReadPublicArticleRequest 1 id id string plain
 field PublicArticles 1 articles articles PublicArticle repeated
 field PublicArticles 2 company company string plain
 field PublicArticles 3 language language string plain
 field PublicArticles 4 widget widget string plain
 field PublicArticles 6 email email string plain
+field PublicArticles 7 next_page_token nextPageToken string plain
 field PublicArticles 232 brand brand Brand plain
 field PublicArticle 1 id id string plain
 field PublicArticle 2 title title string plain
@@ -1666,11 +1700,13 @@ field SubmitResponse 3 duplicate duplicate bool plain
 field SubmitResponse 4 external_key externalKey string plain
 field SubmitResponse 5 status status CaseStatus plain
 field SubmitResponse 330 number number uint64 plain
-field RefusedRequest 1 limit limit uint32 plain
+field RefusedRequest 1 page_size pageSize uint32 plain
+field RefusedRequest 2 page_token pageToken string plain
 field RefusedMail 1 at at int64 plain
 field RefusedMail 2 from from string plain
 field RefusedMail 3 reason reason string plain
 field RefusedResponse 1 mails mails RefusedMail repeated
+field RefusedResponse 2 next_page_token nextPageToken string plain
 field SamplesRequest 1 idempotency_key idempotencyKey string plain
 field SamplesResponse 1 cases cases Case repeated
 field Article 1 name name string plain
@@ -1691,7 +1727,10 @@ field GetArticleRequest 2 version version uint64 plain
 field ListArticlesRequest 1 words words string plain
 field ListArticlesResponse 1 articles articles Article repeated
 field ArticleVersionsRequest 1 name name string plain
+field ArticleVersionsRequest 2 page_size pageSize uint32 plain
+field ArticleVersionsRequest 3 page_token pageToken string plain
 field ArticleVersionsResponse 1 versions versions Article repeated
+field ArticleVersionsResponse 2 next_page_token nextPageToken string plain
 field PutArticleRequest 1 idempotency_key idempotencyKey string plain
 field PutArticleRequest 2 article article Article plain
 field PutArticleRequest 3 only_new onlyNew bool plain
@@ -1757,7 +1796,6 @@ method /casecluster.v1.Directory/PutPrincipal PutPrincipalRequest DirectoryRecei
 method /casecluster.v1.Directory/RemovePrincipal NameRequest DirectoryReceipt
 method /casecluster.v1.Directory/ListPrincipals ListDirectoryRequest ListPrincipalsResponse
 method /casecluster.v1.Directory/SetPresence SetPresenceRequest DirectoryReceipt
-method /casecluster.v1.Directory/SetEmailNotifications SetEmailNotificationsRequest DirectoryReceipt
 method /casecluster.v1.Directory/SetPreferences SetPreferencesRequest DirectoryReceipt
 method /casecluster.v1.Directory/Here HereRequest HereResponse
 method /casecluster.v1.Directory/Me MeRequest Principal
@@ -1853,9 +1891,9 @@ method /casecluster.v1.Assistant/DraftReply DraftRequest ModelText
 method /casecluster.v1.Assistant/Summarize SummarizeRequest ModelText
 method /casecluster.v1.Assistant/TestEndpoints TestEndpointsRequest TestEndpointsResponse
 method /casecluster.v1.AssistantReports/Report AssistantReportRequest AssistantReport
-method /casecluster.v1.AssistantReports/CountArticles AssistantReportRequest ArticleCountsResponse
+method /casecluster.v1.AssistantReports/CountArticles AssistantListRequest ArticleCountsResponse
 method /casecluster.v1.AssistantReports/ListCases AssistedCasesRequest AssistedCasesResponse
-method /casecluster.v1.AssistantReports/ListQuestions AssistantReportRequest OpenQuestionsResponse
+method /casecluster.v1.AssistantReports/ListQuestions AssistantListRequest OpenQuestionsResponse
 method /casecluster.v1.Cluster/Status StatusRequest StatusResponse
 method /casecluster.v1.Cluster/GetSettings GetSettingsRequest GetSettingsResponse
 method /casecluster.v1.Cluster/SetSetting SetSettingRequest SetSettingResponse

@@ -79,7 +79,7 @@ package enum ContactURI {
         case .email: mail(stripped("mailto:", text).map { unpercented($0) ?? $0 } ?? text)
         case .call: phone(text)
         case .chat: widget(stripped("widget:", text).map { unpercented($0) ?? $0 } ?? text)
-        case .api: normalized(text)
+        case .api, .webForm: normalized(text)
         }
     }
 

@@ -301,7 +301,7 @@ extension CaseRecord {
             if line.speaker != .visitor { from = PrincipalID(line.name) }
         // A call's text is a record of the conversation, so it has no single author.
         case .call: from = PrincipalID("")
-        case .email, .api, nil: break
+        case .email, .api, .webForm, nil: break
         }
         lastMessage = LastMessageRecord(
             text,

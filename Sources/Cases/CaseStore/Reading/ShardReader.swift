@@ -101,18 +101,36 @@ package struct ShardReader {
     }
 
     /// Returns the oldest undelivered mails and the total number of undelivered mails.
-    package func waitingDeliveries(limit: Int) throws(StoreError) -> ([Delivery], count: Int) {
-        let select = "\(DeliveryTable.select) ORDER BY since, case_id, number, copy LIMIT ?"
+    /// - Parameter key: the time, case, entry and copy after which the list begins, or empty.
+    package func waitingDeliveries(
+        after key: [UInt64],
+        limit: Int
+    ) throws(StoreError) -> ([Delivery], count: Int) {
+        let select = """
+            \(DeliveryTable.select) WHERE (since, case_id, number, copy) > (?, ?, ?, ?)
+            ORDER BY since, case_id, number, copy LIMIT ?
+            """
+        let key: [Int64] = key.count == 4 ? key.map { Int64(clamping: $0) } : [.min, 0, 0, 0]
         let count = try sql.first("SELECT count(*) FROM deliveries") { Int($0.integer(0)) }
-        return (try sql.all(select, Self.page(limit), read: DeliveryTable.read), count ?? 0)
+        let page = try sql.all(
+            select,
+            key[0],
+            key[1],
+            key[2],
+            key[3],
+            Self.page(limit),
+            read: DeliveryTable.read
+        )
+        return (page, count ?? 0)
     }
 
-    /// Returns the refused incoming mails with their times, newest first.
-    package func refusedMails(limit: Int) throws(StoreError) -> [(at: Timestamp, RefusedMailRecord)]
-    {
-        try sql.all("SELECT at, mail FROM refused ORDER BY seq DESC LIMIT ?", Self.page(limit)) {
-            ($0.instant(0), try $0.value(1))
-        }
+    /// Returns the refused incoming mails up to `latest` with their times, newest first.
+    package func refusedMails(
+        through latest: Timestamp,
+        limit: Int
+    ) throws(StoreError) -> [(at: Timestamp, RefusedMailRecord)] {
+        let select = "SELECT at, mail FROM refused WHERE at <= ? ORDER BY seq DESC LIMIT ?"
+        return try sql.all(select, latest, Self.page(limit)) { ($0.instant(0), try $0.value(1)) }
     }
 
     static func page(_ limit: Int) -> Int { min(max(limit, 1), StoreLimits.readPageMax) }

@@ -39,8 +39,8 @@ struct ChatLineEvent: ChatEvent {
     /// True for a line of the built-in AI agent's, which is never the reply that the visitor waits for.
     let isBuiltIn: Bool
     let text: String
-    /// A formatted reply, as HTML that is safe to embed. Otherwise empty. An `img` has the index of
-    /// its file in `data-file`.
+    /// A formatted reply, as HTML that is safe to embed. Otherwise empty. An `img` has the position
+    /// of its file, starting at 1, in `data-attachment`.
     let html: String
     let files: [File]
     /// The article that an AI agent quotes. `html` is its text.
@@ -56,8 +56,8 @@ struct ChatLineEvent: ChatEvent {
         (number, version, at, text) = (entry.number, entry.version, entry.atMs, entry.shownText)
         mine = entry.role == .requester || entry.kind == .created
         isAI = entry.role == .aiAgent
-        isBuiltIn = entry.actor == PrincipalID.assistant.rawValue
-        name = mine ? "" : isBuiltIn ? "" : entry.actorName
+        isBuiltIn = entry.author.id == PrincipalID.assistant.rawValue
+        name = mine ? "" : isBuiltIn ? "" : entry.author.name
         if isAI, !entry.isRedacted, let use = entry.articles {
             article = use.article.map { ChatArticle(id: $0.id, title: $0.title) }
             offered = use.offered.map { ChatArticle(id: $0.id, title: $0.title) }

@@ -128,11 +128,11 @@ extension ChannelRoutes {
             }
             return try Response(json: ["token": token])
         }
-        route(router, .get, "files/:entry/:index") { request, path in
+        route(router, .get, "attachments/:entry/:attachment") { request, path in
             try await download(
                 visitor(request),
                 entry: path.require("entry", as: UInt64.self),
-                index: path.require("index", as: UInt32.self)
+                attachment: path.require("attachment", as: UInt32.self)
             )
         }
     }
@@ -141,14 +141,14 @@ extension ChannelRoutes {
     private func download(
         _ visitor: ChatVisitor,
         entry: UInt64,
-        index: UInt32
+        attachment: UInt32
     ) async throws -> Response {
         let (caseID, options) = (visitor.caseID, visitor.options())
         let read = { @Sendable [client] (chunk: UInt32) in
             try await client.cases.file(
                 caseID,
                 entry: entry,
-                index: index,
+                attachment: attachment,
                 chunk: chunk,
                 options: options
             )

@@ -56,7 +56,7 @@ struct ChatStream {
             )
             try await send(page.entries.compactMap(ChatLineEvent.init), &writer)
             after = page.entries.last?.number ?? after
-            guard page.more, !page.entries.isEmpty else { return }
+            guard !page.nextPageToken.isEmpty else { return }
         }
     }
 

@@ -52,7 +52,7 @@ extension ChannelRoutes {
         limit: UInt32 = 3
     ) async throws(CaseClientError) -> PublicArticles {
         let start = String(decoding: question.utf8.prefix(Self.questionBytesMax), as: UTF8.self)
-        return try await client.help.search(start, limit: limit, options: Self.reading)
+        return try await client.help.search(start, pageSize: limit, options: Self.reading)
     }
 
     private func helpPage(

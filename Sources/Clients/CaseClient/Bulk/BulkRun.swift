@@ -216,7 +216,7 @@ extension CaseEntry {
     /// customer. The caller's own replies count too, so that a second bulk action on the same
     /// selection can't answer twice.
     fileprivate var mustBeRead: Bool {
-        let isAutomatic = role == .system || role == .intake && from.isEmpty
+        let isAutomatic = author.type == .system
         return kind == .comment && !isAutomatic || kind == .field && field == "requester"
     }
 }

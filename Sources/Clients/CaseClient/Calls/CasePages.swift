@@ -83,7 +83,7 @@ public struct CaseHistory: AsyncSequence, Sendable {
                 )
                 rows = page.entries[...]
                 let last = page.entries.last?.number ?? after
-                isLast = !page.more || last <= after
+                isLast = page.nextPageToken.isEmpty || last <= after
                 after = last
             }
             return rows.popFirst()

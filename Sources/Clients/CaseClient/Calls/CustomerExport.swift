@@ -92,9 +92,9 @@ struct ExportedEntry: Encodable {
 
     init(_ entry: CaseEntry) {
         func given(_ text: String) -> String? { text.isEmpty ? nil : text }
-        (number, at, actor, text) = (entry.number, entry.at, entry.actor, entry.shownText)
+        (number, at, actor, text) = (entry.number, entry.at, entry.author.id, entry.shownText)
         (kind, role, staffOnly) = (entry.kind?.label, entry.role?.label, entry.staffOnly)
-        (field, from, to) = (given(entry.field), given(entry.from), given(entry.to))
+        (field, from, to) = (given(entry.field), given(entry.oldValue), given(entry.newValue))
         unverified = entry.isUnverified
         interaction = entry.interaction.map(ExportedValue.init)
         attachments = entry.attachments.map { File(fileName: $0.fileName, mediaType: $0.mediaType) }

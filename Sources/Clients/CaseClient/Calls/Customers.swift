@@ -145,7 +145,7 @@ extension CaseClient.Customers {
                 let chunk = try await client.cases.file(
                     id,
                     entry: entry.number,
-                    index: UInt32(index),
+                    attachment: UInt32(index + 1),
                     chunk: number,
                     options: options
                 )

@@ -25,9 +25,9 @@ extension CaseClient.Cases {
         if isCut && !query.isUpdate || page.replies.more {
             page.replies.replies = try await client.directory.replies(options: options)
         }
-        if isCut || page.history.more {
+        if isCut || !page.history.nextPageToken.isEmpty {
             let older = record.entryCount - min(record.entryCount, query.entries)
-            let after = page.history.entries.last?.number ?? max(older, query.afterNumber)
+            let after = page.history.entries.last?.number ?? max(older, query.afterEntry)
             for try await entry in entries(of: record.id, after: after, options: options) {
                 page.history.entries.append(entry)
             }

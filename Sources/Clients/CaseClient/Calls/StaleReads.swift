@@ -57,7 +57,7 @@ extension CaseClient.Cases {
     ) async throws(CaseClientError) -> Aged<HistoryResponse> {
         var request = HistoryRequest()
         request.caseID = caseID
-        request.afterNumber = number
+        request.afterEntry = number
         request.pageSize = pageSize
         request.wholeTexts = wholeTexts
         return try await stale(CasesMethods.history, request, ageMax, options)

@@ -128,24 +128,8 @@ extension CaseClient {
             try await client.command(DirectoryMethods.setPresence, .with { $0.presence = presence; $0.name = name }, options).directoryVersion
         }
 
-        /// Turns a person's email notifications on or off. The caller must be that person or an admin.
-        /// - Parameters:
-        ///   - enabled: True to get the emails. That needs `Principal.email`.
-        ///   - name: The person's name. "me" or empty means the caller.
-        ///   - language: A new `Principal.language`, such as "sv". Empty keeps the present one.
-        ///   - options: The idempotency key, deadline and token of this call.
-        /// - Returns: The directory's version after the change.
-        @discardableResult
-        public func setEmailNotifications(
-            _ enabled: Bool,
-            of name: String = "",
-            language: String = "",
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(DirectoryMethods.setEmailNotifications, .with { $0.enabled = enabled; $0.name = name; $0.language = language }, options).directoryVersion
-        }
-
-        /// Changes the caller's own display name, signature or language. All staff and admins may.
+        /// Changes a person's display name, signature, language or email notifications. Everybody may
+        /// change their own, and admins anybody's.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The idempotency key, deadline and token of this call.
@@ -395,16 +379,15 @@ extension CaseClient {
 
         /// Lists changes to the directory and the settings, with their authors. Requires an admin.
         /// - Parameters:
-        ///   - below: Returns only changes with a lower number. 0 starts at the latest change.
-        ///   - limit: The maximum number of changes, from 1 to 500. 0 selects the default of 100.
+        ///   - pageSize: The most changes on the page, from 1 to 500. The default is 100.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        /// - Returns: The changes. Empty if there are no more.
         public func changes(
-            below: UInt64 = 0,
-            limit: UInt32 = 0,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [DirectoryChange] {
-            try await client.read(DirectoryMethods.changes, .with { $0.below = below; $0.limit = limit }, options).changes
+        ) async throws(CaseClientError) -> ChangesResponse {
+            try await client.read(DirectoryMethods.changes, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Verifies the hash chain that protects the log of directory changes against tampering. Requires
@@ -600,18 +583,19 @@ extension CaseClient {
         /// number.
         /// - Parameters:
         ///   - words: The text that was typed, at most 256 bytes. Letter case and accents are ignored.
-        ///   - limit: The maximum number of customers, from 1 to 50. 0 selects the default of 10.
+        ///   - pageSize: The most customers on the page, from 1 to 50. The default is 10.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - profilesOnly: If true, only profiles are searched, which is much cheaper. Otherwise the customers of the
         ///     cases that the caller may see fill the rest of the list.
         ///   - options: The deadline and token of this call.
-        /// - Returns: The customers, those with a profile first.
         public func find(
             _ words: String,
-            limit: UInt32 = 0,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             profilesOnly: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Customer] {
-            try await client.read(CustomersMethods.find, .with { $0.words = words; $0.limit = limit; $0.profilesOnly = profilesOnly }, options).customers
+        ) async throws(CaseClientError) -> FindCustomersResponse {
+            try await client.read(CustomersMethods.find, .with { $0.words = words; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.profilesOnly = profilesOnly }, options)
         }
 
         /// Lists customers with or without a profile, by their newest case that the caller may see, newest
@@ -796,19 +780,21 @@ extension CaseClient {
         /// Reads a page of a case's history.
         /// - Parameters:
         ///   - caseID: The case's ID or number. Required.
-        ///   - afterNumber: Returns only entries with a higher number.
-        ///   - pageSize: The page size, from 1 to 500. 0 selects the default of 100.
+        ///   - afterEntry: Leaves out the entries up to this number.
+        ///   - pageSize: The most entries on the page, from 1 to 500. The default is 100.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - wholeTexts: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
         ///     reports the number of omitted lines.
         ///   - options: The deadline and token of this call.
         public func history(
             _ caseID: CaseID,
-            after afterNumber: UInt64 = 0,
+            after afterEntry: UInt64 = 0,
             pageSize: UInt32 = 0,
+            pageToken: String = "",
             wholeTexts: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> HistoryResponse {
-            try await client.read(CasesMethods.history, .with { $0.caseID = caseID; $0.afterNumber = afterNumber; $0.pageSize = pageSize; $0.wholeTexts = wholeTexts }, options)
+            try await client.read(CasesMethods.history, .with { $0.caseID = caseID; $0.afterEntry = afterEntry; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.wholeTexts = wholeTexts }, options)
         }
 
         /// Reports that the caller is viewing a case. Returns the other staff who viewed it in the last
@@ -906,44 +892,46 @@ extension CaseClient {
 
         /// Reads the original, unparsed message of a history entry.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
-        ///   - number: An entry's number. Required.
+        ///   - caseID: The case's ID or number.
+        ///   - entry: The entry's number.
         ///   - options: The deadline and token of this call.
         /// - Returns: The message as received, at most 4 MiB.
         public func raw(
             _ caseID: CaseID,
-            entry number: UInt64,
+            entry: UInt64,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [UInt8] {
-            try await client.read(CasesMethods.getRaw, .with { $0.caseID = caseID; $0.number = number }, options).raw
+            try await client.read(CasesMethods.getRaw, .with { $0.caseID = caseID; $0.entry = entry }, options).raw
         }
 
-        /// Reads one chunk of a file that is attached to an entry.
+        /// Reads one chunk of an attachment. Over HTTP, a GET of `Attachment.url` returns all of it.
         /// - Parameters:
-        ///   - caseID: The case's ID or number. Required.
-        ///   - number: The entry's number. Required.
-        ///   - index: The index into the entry's attachments, from 0.
+        ///   - caseID: The case's ID or number.
+        ///   - entry: The entry's number.
+        ///   - attachment: The position among the entry's attachments, starting at 1.
         ///   - chunk: The chunk's number, starting at 0. Every chunk except the last is 1 MiB.
         ///   - options: The deadline and token of this call.
         public func file(
             _ caseID: CaseID,
-            entry number: UInt64,
-            index: UInt32,
+            entry: UInt64,
+            attachment: UInt32,
             chunk: UInt32 = 0,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> GetFileResponse {
-            try await client.read(CasesMethods.getFile, .with { $0.caseID = caseID; $0.number = number; $0.index = index; $0.chunk = chunk }, options)
+            try await client.read(CasesMethods.getFile, .with { $0.caseID = caseID; $0.entry = entry; $0.attachment = attachment; $0.chunk = chunk }, options)
         }
 
         /// Lists the mails to customers that await delivery. For supervisors and admins.
         /// - Parameters:
-        ///   - limit: The maximum number of mails, from 1 to 500. 0 selects the default of 100.
+        ///   - pageSize: The most emails on the page, from 1 to 500. The default is 100.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func mails(
-            limit: UInt32 = 0,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> MailsResponse {
-            try await client.read(CasesMethods.mails, .with { $0.limit = limit }, options)
+            try await client.read(CasesMethods.mails, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Immediately retries mails whose last delivery attempt failed. For supervisors and admins.
@@ -1245,13 +1233,16 @@ extension CaseClient {
         /// Returns the counts of each article that was used. For all staff.
         /// - Parameters:
         ///   - days: The number of days, at most 366. 0 selects 30.
+        ///   - pageSize: The most items on the page, from 1 to 500. The default is 500.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        /// - Returns: The articles that were used, the most used first.
         public func articleCounts(
             days: UInt32 = 0,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [ArticleCounts] {
-            try await client.read(AssistantReportsMethods.countArticles, .with { $0.days = days }, options).articles
+        ) async throws(CaseClientError) -> ArticleCountsResponse {
+            try await client.read(AssistantReportsMethods.countArticles, .with { $0.days = days; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Lists the cases behind one of the report's numbers, newest first. For supervisors.
@@ -1268,12 +1259,16 @@ extension CaseClient {
         /// Returns the recent questions that no article answers. For supervisors.
         /// - Parameters:
         ///   - days: The number of days, at most 366. 0 selects 30.
+        ///   - pageSize: The most items on the page, from 1 to 500. The default is 500.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func openQuestions(
             days: UInt32 = 0,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> OpenQuestionsResponse {
-            try await client.read(AssistantReportsMethods.listQuestions, .with { $0.days = days }, options)
+            try await client.read(AssistantReportsMethods.listQuestions, .with { $0.days = days; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
     }
 }
@@ -1338,14 +1333,15 @@ extension CaseClient {
 
         /// Lists past and upcoming nightly runs.
         /// - Parameters:
-        ///   - count: The number of runs, from 1 to 100. 0 selects the default of 10.
+        ///   - pageSize: The most runs on the page, from 1 to 100. The default is 10.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        /// - Returns: The runs, newest first.
         public func nights(
-            count: UInt32 = 10,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Night] {
-            try await client.read(ClusterMethods.nights, .with { $0.count = count }, options).nights
+        ) async throws(CaseClientError) -> NightsResponse {
+            try await client.read(ClusterMethods.nights, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Returns checksums of this node's replicas, for comparison with other nodes. Reads every row.
@@ -1475,24 +1471,30 @@ extension CaseClient {
 
         /// Lists all public articles by title, without their texts and excerpts.
         /// - Parameters:
+        ///   - pageSize: The most articles on the page, from 1 to 500. The default is 500.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func list(
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpMethods.list, .init(), options)
+            try await client.read(HelpMethods.list, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Returns the public articles that match a question, the best first, each with an excerpt.
         /// - Parameters:
         ///   - text: The question. Only its first 2,048 bytes count, and the request may have 16 KiB.
-        ///   - limit: The most articles to return, from 1 to 20. 0 selects the default of 3.
+        ///   - pageSize: The most articles on the page, from 1 to 20. The default is 3.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
         public func search(
             _ text: String,
-            limit: UInt32 = 0,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> PublicArticles {
-            try await client.read(HelpMethods.search, .with { $0.text = text; $0.limit = limit }, options)
+            try await client.read(HelpMethods.search, .with { $0.text = text; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Returns one public article with its text, or none if the ID is unknown or an internal article's.
@@ -1529,14 +1531,15 @@ extension CaseClient {
 
         /// Lists the mails refused in the last 30 days, newest first. For supervisors and admins.
         /// - Parameters:
-        ///   - limit: The maximum number of mails, from 1 to 500. 0 selects the default of 100.
+        ///   - pageSize: The most emails on the page, from 1 to 500. The default is 100.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        /// - Returns: The mails, newest first.
         public func refusedMails(
-            limit: UInt32 = 0,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [RefusedMail] {
-            try await client.read(IntakeMethods.refused, .with { $0.limit = limit }, options).mails
+        ) async throws(CaseClientError) -> RefusedResponse {
+            try await client.read(IntakeMethods.refused, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Adds the sample cases that are missing, and assigns them to the caller. They are five emails
@@ -1613,13 +1616,16 @@ extension CaseClient {
         /// Lists the versions of an article that can be read, without their texts and example questions.
         /// - Parameters:
         ///   - name: The article's name. Required.
+        ///   - pageSize: The most versions on the page, from 1 to 500. The default is 100.
+        ///   - pageToken: The `next_page_token` of the previous page.
         ///   - options: The deadline and token of this call.
-        /// - Returns: Newest first, beginning with the current one.
         public func versions(
             of name: String,
+            pageSize: UInt32 = 0,
+            pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Article] {
-            try await client.read(KnowledgeMethods.versions, .with { $0.name = name }, options).versions
+        ) async throws(CaseClientError) -> ArticleVersionsResponse {
+            try await client.read(KnowledgeMethods.versions, .with { $0.name = name; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
         /// Adds or replaces an article. If nothing differs, the article keeps its version.

@@ -30,7 +30,7 @@ extension DeskRoutes {
             async let found = reports.assistedCases(query, options: options)
             async let used =
                 selection.article.isEmpty
-                ? [] : reports.articleCounts(days: frame.days, options: options)
+                ? [] : reports.articleCounts(days: frame.days, options: options).articles
             let page = try await AssistedCasesPage(
                 frame: frame,
                 selection: selection,

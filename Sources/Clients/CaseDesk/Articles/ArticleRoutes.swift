@@ -96,7 +96,7 @@ extension DeskRoutes {
     private func read(_ name: String, in frame: ArticleFrame) async throws -> ArticlePage {
         let options = frame.session.call
         async let article = client.knowledge.get(name, options: options)
-        async let versions = client.knowledge.versions(of: name, options: options)
+        async let versions = client.knowledge.versions(of: name, options: options).versions
         async let usage = usage(ofArticle: name, frame.session)
         return try await ArticlePage(
             frame: frame,

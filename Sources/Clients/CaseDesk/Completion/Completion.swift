@@ -64,10 +64,10 @@ extension DeskRoutes {
             else { return html(.nothing) }
             let found = try await client.customers.find(
                 query["q"],
-                limit: UInt32(Completion.optionsMax),
+                pageSize: UInt32(Completion.optionsMax),
                 options: CaseCallOptions(token: session.token)
             )
-            return html(field.options(found, typed: query["q"], session.t))
+            return html(field.options(found.customers, typed: query["q"], session.t))
         }
     }
 }

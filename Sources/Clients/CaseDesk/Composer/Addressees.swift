@@ -9,14 +9,12 @@ struct Addressees {
     init(_ entry: CaseEntry) { self.entry = entry }
 
     func markup(_ t: Language) -> HTML? {
+        guard entry.channel == .email || entry.kind == .scheduledReply else { return nil }
         var known = Set<String>()
-        func addresses(_ name: String) -> String {
-            entry.interaction.filter { $0.name == name && known.insert($0.value).inserted }
-                .map(\.value).joined(separator: ", ")
+        func addresses(_ all: [String]) -> String {
+            all.filter { known.insert($0).inserted }.joined(separator: ", ")
         }
-        guard addresses("channel") == "email" || entry.kind == .scheduledReply else { return nil }
-        // An incoming email's "to" has its Cc addresses too, so those are taken first.
-        let (cc, bcc, to) = (addresses("cc"), addresses("bcc"), addresses("to"))
+        let (cc, bcc, to) = (addresses(entry.cc), addresses(entry.bcc), addresses(entry.to))
         let parts = [
             to.isEmpty ? "" : t("To: \(to)"), cc.isEmpty ? "" : t("Cc: \(cc)"),
             bcc.isEmpty ? "" : t("Bcc: \(bcc)"),

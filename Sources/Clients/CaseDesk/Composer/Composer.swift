@@ -107,7 +107,7 @@ struct Composer: Component {
         func button(_ step: ReplyForm.Step, _ label: HTML, _ attributes: HTML) -> HTML {
             #"<button name="step" value="\#(step.rawValue)" \#(attributes)>\#(label)</button>"#
         }
-        let pends = content.allQueues.first { $0.name == record.queue }?.commentPends ?? true
+        let pends = content.allQueues.first { $0.name == record.queue }?.keepOpen != true
         let isTurn = [.new, .escalated, .assigned, .open].contains(record.status)
         let hint = pends && isTurn ? t("Send, and set the case to Pending") : t("Send")
         let title = isInWidget ? "\(t("Send")) (Enter)" : "\(hint) (Ctrl Enter)"
@@ -162,7 +162,7 @@ struct Composer: Component {
     /// A visitor who waits in another system's chat gets each line at once.
     private var isHandedInChat: Bool {
         record.channel == .chat && record.chat == nil && !record.channelInfo.saysEnded
-            && !opened.entries.contains { $0.interaction.saysEnded }
+            && !opened.entries.contains { $0.detail("ended_at") != nil }
     }
 
     /// Shows an AI agent's suggested reply, with a button that adds it to the reply field.

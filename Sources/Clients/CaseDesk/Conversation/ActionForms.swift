@@ -211,7 +211,7 @@ struct ActionForms {
         let incoming =
             content.opened?.entries.filter {
                 $0.kind == .created && !$0.isByStaff && !$0.staffOnly
-                    || $0.kind == .comment && ($0.role == .requester || !$0.from.isEmpty)
+                    || $0.kind == .comment && ($0.role == .requester || $0.author.type == .thirdParty)
             } ?? []
         return incoming.suffix(Self.forwardChoicesMax).reversed().map {
             ("\($0.number)", String($0.shownText.prefix(40)))

@@ -59,7 +59,7 @@ extension CaseEntry {
     /// True for a message in which the customer may have asked something. Thanks and a bare "Talk to
     /// a person" don't count, as in the suggestions.
     var isQuestion: Bool {
-        guard !isRedacted, fact("automatic") == nil else { return false }
+        guard !isRedacted, detail("automated") == nil else { return false }
         guard role == .requester, [.comment, .interaction].contains(kind) else {
             return kind == .created
         }

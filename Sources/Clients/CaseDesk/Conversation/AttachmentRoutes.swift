@@ -1,4 +1,6 @@
 import CaseClient
+import CaseHTTP
+import CaseModel
 import Foundation
 import HTTP1Transport
 import Hummingbird
@@ -30,8 +32,23 @@ extension DeskRoutes {
                 return Self.plain(token)
             }
         }
-        page(router, RouterPath("\(entry)/files/:index")) { session, request, context in
-            try await download(session, context.parameters, range: request.headers[.range])
+        router.get(RouterPath("\(entry)/attachments/:attachment")) { request, context in
+            guard root == "cases", isFromProgram(request) else {
+                return try await signedIn(request) {
+                    try await download(request, context.parameters, token: $0.token)
+                }
+            }
+            do {
+                let token = try await identifyProgram(request)
+                return try await download(request, context.parameters, token: token)
+            } catch let error as CaseClientError {
+                return HTTPAPI.response(
+                    failing: error.code.rawValue,
+                    error.message,
+                    .with { ($0.kind, $0.field) = (error.kindName, error.field) },
+                    retryAfter: error.retryAfter
+                )
+            }
         }
         page(router, RouterPath("\(entry)/text")) { session, _, context in
             Self.plain(try await message(session, context.parameters).entry.text)
@@ -47,6 +64,40 @@ extension DeskRoutes {
                 "\(Self.inert); img-src *; style-src 'self'; sandbox allow-same-origin allow-popups allow-popups-to-escape-sandbox"
             return response
         }
+    }
+
+    /// True if a request for `Attachment.url` is the API's: it has a token, or is no browser's. A
+    /// session comes first, because a proxy in front of the desk may add a token of its own.
+    private func isFromProgram(_ request: Request) -> Bool {
+        let wantsPage = request.headers[.accept]?.contains("text/html") == true
+        return sessionToken(of: request).isEmpty && (bearerToken(of: request) != nil || !wantsPage)
+    }
+
+    private func bearerToken(of request: Request) -> String? {
+        let parts = request.headers[.authorization]?.split(separator: " ", maxSplits: 1) ?? []
+        return parts.count == 2 && parts[0].lowercased() == "bearer" ? String(parts[1]) : nil
+    }
+
+    /// Returns the request's token, and charges the connection to its holder as a call would.
+    private func identifyProgram(_ request: Request) async throws -> String {
+        guard let token = bearerToken(of: request) else {
+            throw CaseClientError(
+                code: .unauthenticated,
+                kind: ErrorKind.unauthenticated.rawValue,
+                message: "send the header Authorization: Bearer TOKEN"
+            )
+        }
+        let me = try await client.directory.me(options: CaseCallOptions(token: token))
+        if me.name.hasPrefix("visitor:") {
+            try await HTTP1Connection.identifyVisitor {}
+        } else {
+            let name = ContactURI.quotaName(me.name)
+            try await HTTP1Connection.identify(
+                as: { .init(me.role == .requester ? .customer : .staff, name: name) },
+                {}
+            )
+        }
+        return token
     }
 
     /// The Content Security Policy for content from customers. Such content may not load other
@@ -80,19 +131,21 @@ extension DeskRoutes {
     /// other file is sent as a download. That includes PDFs: their scripts can prompt in the desk's
     /// name, and browsers' PDF viewers do not run in a sandbox.
     private func download(
-        _ session: Session,
+        _ request: Request,
         _ path: Parameters,
-        range: String?
+        token: String
     ) async throws -> Response {
-        let (id, entry, index) = try (
-            path.require("case"), path.require("entry", as: UInt64.self),
-            path.require("index", as: UInt32.self)
-        )
-        let options = CaseCallOptions(token: session.token)
+        guard let id = path.get("case"), let entry = path.get("entry", as: UInt64.self),
+            let attachment = path.get("attachment", as: UInt32.self), attachment > 0
+        else {
+            let kind = ErrorKind.notFound.rawValue
+            throw CaseClientError(code: .notFound, kind: kind, message: "no such attachment")
+        }
+        let (options, range) = (CaseCallOptions(token: token), request.headers[.range])
         let first = try await client.cases.file(
             CaseID(checking: id),
             entry: entry,
-            index: index,
+            attachment: attachment,
             options: options
         )
         guard let file = first.file else { throw HTTPError(.notFound) }
@@ -126,7 +179,7 @@ extension DeskRoutes {
                     chunk = try await client.cases.file(
                         CaseID(checking: id),
                         entry: entry,
-                        index: index,
+                        attachment: attachment,
                         chunk: next,
                         options: options
                     )

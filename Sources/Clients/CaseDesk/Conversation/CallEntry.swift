@@ -101,5 +101,5 @@ struct CallEntry {
 extension CaseEntry {
     /// True for the entries that a `CallEntry` shows. A case that a call's event created begins with
     /// an entry that says nothing.
-    var isOfCall: Bool { call != nil || kind == .created && fact("event") != nil && text.isEmpty }
+    var isOfCall: Bool { call != nil || kind == .created && detail("event") != nil && text.isEmpty }
 }

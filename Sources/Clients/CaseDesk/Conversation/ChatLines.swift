@@ -27,14 +27,13 @@ struct ChatLines {
     static func isLine(_ entry: CaseEntry) -> Bool {
         guard [.created, .comment].contains(entry.kind) else { return false }
         if entry.kind == .created || entry.replyState != nil { return true }
-        return entry.role == .requester && entry.fact("channel") != "email"
-            && entry.linkSentTo.isEmpty
+        return entry.role == .requester && entry.channel != .email && !entry.author.byLink
     }
 
     /// Renders a line, after the note that the replies before it may need.
     mutating func add(_ entry: CaseEntry) -> [HTML] {
         let continues = previous.map {
-            $0.isByStaff == entry.isByStaff && (!$0.isByStaff || $0.actor == entry.actor)
+            $0.isByStaff == entry.isByStaff && (!$0.isByStaff || $0.author.id == entry.author.id)
                 && $0.isUnverified == entry.isUnverified
                 && entry.atMs - $0.atMs <= Self.pauseMillisecondsMax
         }
@@ -51,7 +50,7 @@ struct ChatLines {
             : "\(Frame.face(author, isOurs: isOurs))<header><b>\(author)</b>\(Frame.time(entry.atMs))\(role)\(log.origin)\(entry.unverifiedMark(t))</header>"
         let body = MessageBody(t: t, caseID: log.record.id, entry: entry)
         let line: HTML = """
-            <li class="entry line\(isOurs ? " us" : "")" data-number="\(entry.number)" data-by="\(isOurs ? entry.actor : "")" \
+            <li class="entry line\(isOurs ? " us" : "")" data-number="\(entry.number)" data-by="\(isOurs ? entry.author.id : "")" \
             id="\(log.id(of: entry))">\
             \(header)\(body.html)</li>
             """

@@ -28,12 +28,13 @@ struct CollisionCheck {
     }
 
     func contains(_ entry: CaseEntry) -> Bool {
-        guard entry.version > begun, entry.actor != writer else { return false }
+        guard entry.version > begun, entry.author.id != writer else { return false }
         // An assignment has an entry of its own, and a declined case is free for anybody.
-        let isOffer = entry.to == CaseStatus.assigned.label || entry.action == "decline"
+        let isOffer = entry.newValue == CaseStatus.assigned.label || entry.action == "decline"
         let isTransition =
             entry.kind == .assignment
-            ? !entry.to.isEmpty && entry.to != writer : entry.kind == .status && !isOffer
+            ? !entry.newValue.isEmpty && entry.newValue != writer
+            : entry.kind == .status && !isOffer
         switch entry.role {
         case .aiAgent: return isWritten && entry.kind == .comment
         case .agent, .supervisor:
@@ -45,10 +46,10 @@ struct CollisionCheck {
         case .requester:
             return entry.version > seen && (isTransition || (isWritten && entry.kind == .comment))
         // Show new mail from a third party before the user's text is submitted. Skip the help
-        // desk's automatic acknowledgements, whose `from` is empty.
+        // desk's automatic acknowledgements.
         case .intake:
             return entry.version > seen && isWritten && entry.kind == .comment
-                && !entry.from.isEmpty
+                && entry.author.type == .thirdParty
         default: return false
         }
     }

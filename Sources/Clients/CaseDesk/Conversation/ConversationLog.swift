@@ -80,12 +80,12 @@ struct ConversationLog {
     /// Renders the entries in `range`. The others tell of their deliveries and calls.
     func entries(_ entries: [CaseEntry], in range: Range<Int>, for reader: String? = nil) -> [HTML]
     {
-        let reports = Dictionary(grouping: entries.filter { $0.kind == .delivery }, by: \.from)
+        let reports = Dictionary(grouping: entries.filter { $0.kind == .delivery }, by: \.entry)
         // The cluster does not record reading. A message counts as read if the reader has written
         // since, or a colleague has answered it.
         var readUpTo = reader.map { reader in
             entries.last {
-                $0.kind == .comment && $0.isByStaff || $0.kind == .note && $0.actor == reader
+                $0.kind == .comment && $0.isByStaff || $0.kind == .note && $0.author.id == reader
             }?.number ?? 0
         }
         if let read = readUpTo,
@@ -142,7 +142,7 @@ struct ConversationLog {
                 } else {
                     steps.append(step)
                 }
-            } else if let said = said(entry, mark, reports: reports["\(entry.number)"] ?? []) {
+            } else if let said = said(entry, mark, reports: reports[entry.number] ?? []) {
                 lines += chat.end() + folded(steps) + [said] + articles.lines(below: entry)
                 steps = []
                 if isFirstUnread { readUpTo = nil }
@@ -183,7 +183,7 @@ struct ConversationLog {
     private func said(_ entry: CaseEntry, _ mark: HTML?, reports: [CaseEntry]) -> HTML? {
         switch entry.kind {
         // The cluster notes in English why it released a case. An event says the same.
-        case .note where entry.role == .system && entry.interaction.isEmpty: return nil
+        case .note where entry.role == .system && entry.channel == nil: return nil
         case .created, .comment, .interaction, .note, .review:
             guard !entry.chat.isEmpty else { return text(of: entry, mark, reports) }
             let lines = entry.chat.enumerated().map { index, line in
@@ -191,8 +191,9 @@ struct ConversationLog {
             }
             return "\(lines)"
         case .delivery where !entry.text.isEmpty:
+            let recipient = entry.to.first ?? ""
             return """
-                <li class="entry event late"\(mark)>\(Icon.warning.html())<div>\(t("Not delivered to \(entry.to)")) · \(Frame.time(entry.atMs))\
+                <li class="entry event late"\(mark)>\(Icon.warning.html())<div>\(t("Not delivered to \(recipient)")) · \(Frame.time(entry.atMs))\
                 \(Frame.technicalDetails(entry.text, t, id: "failure-\(record.id)-\(entry.number)"))</div></li>
                 """
         default: return nil
@@ -228,12 +229,12 @@ struct ConversationLog {
     /// Returns the side of the conversation that an entry belongs to. An incoming mail is never
     /// `.ours`, because its sender can claim any address.
     private func side(of entry: CaseEntry) -> Side {
-        if entry.fact("automatic") != nil { return .machine }
-        if entry.fact("channel") == "call" || entry.role == .system { return .ours }
+        if entry.detail("automated") != nil { return .machine }
+        if entry.channel == .call || entry.role == .system { return .ours }
         if entry.kind == .review { return .notes }
         if entry.kind == .note { return entry.role == .intake ? .machine : .notes }
         if entry.kind == .created {
-            let isForward = entry.fact("forwarded-from") != nil && isFromBeforeChange(entry)
+            let isForward = entry.detail("forwarded_from") != nil && isFromBeforeChange(entry)
             if entry.isByStaff || isForward { return .notes }
         }
         return entry.role == .requester || entry.role == .intake ? .theirs : .ours
@@ -244,71 +245,65 @@ struct ConversationLog {
     /// Warns of a mail that failed the sender check, or claims one of our addresses without proof,
     /// and of an unverified customer's message.
     private func warning(_ entry: CaseEntry) -> HTML {
-        guard ["forged", "own-address"].contains(entry.fact("sender")) else {
+        guard entry.detail("sender_warning") != nil else {
             return entry.unverifiedMark(t) ?? .nothing
         }
         return #"<span class="late">\#(Icon.warning.html()) \#(t("Unverified sender"))</span>"#
     }
 
     func author(_ entry: CaseEntry) -> String {
-        if !entry.linkSentTo.isEmpty {
+        if entry.author.byLink {
             let isNamed = !record.requester.name.isEmpty && !isFromBeforeChange(entry)
             return isNamed
-                ? t("\(customer) (via the link sent to \(entry.linkSentTo))")
-                : t("\(entry.linkSentTo) (via email link)")
+                ? t("\(customer) (via the link sent to \(entry.author.email))")
+                : t("\(entry.author.email) (via email link)")
         }
-        if entry.fact("channel") == "call" {
-            return entry.fact("agent").map(name) ?? t("Call record")
+        if entry.channel == .call {
+            return entry.detail("agent").map(name) ?? t("Call record")
         }
         switch entry.role {
         case .requester, .intake:
             // An entry keeps its author when the case gets another customer.
             let isCustomers =
                 entry.role == .requester
-                || entry.kind == .created && entry.from.isEmpty && side(of: entry) == .theirs
+                || entry.author.type == .customer && side(of: entry) == .theirs
             if isCustomers, !isFromBeforeChange(entry) { return customer }
-            let signedIn =
-                entry.role == .requester ? entry.actor.replacing("mailto:", with: "") : nil
-            let address = entry.from.isEmpty ? entry.fact("from") ?? signedIn : entry.from
-            guard let name = entry.fact("from-name") else { return address ?? t("Unknown sender") }
+            let (name, email) = (entry.author.name, entry.author.email)
             // Show the address too, because any sender can use a customer's name.
-            return address.map { $0.contains("@") ? "\(name) (\($0))" : name } ?? name
+            if !name.isEmpty, !email.isEmpty { return "\(name) (\(email))" }
+            let known = [name, email, entry.detail("from") ?? "", entry.author.id]
+            return known.first { !$0.isEmpty } ?? t("Unknown sender")
         case .system: return t("Automatic email")
-        default: return entry.actorName.isEmpty ? name(entry.actor) : entry.actorName
+        default: return entry.author.name.isEmpty ? name(entry.author.id) : entry.author.name
         }
     }
 
     private func channel(of entry: CaseEntry) -> HTML {
-        let name = entry.interaction.first { $0.name == "channel" }?.value ?? ""
-        guard let channel = CaseChannel(label: name), channel != .api else { return .nothing }
+        guard let channel = entry.channel else { return .nothing }
         return Icon.of(channel).html(t.word(for: channel))
     }
 
     /// The labels next to the author, such as "Internal note".
     private func remarks(_ entry: CaseEntry, _ side: Side) -> [String] {
         var remarks: [String] = []
-        if entry.kind == .review { remarks.append(t("Review: \(entry.to) out of 5")) }
+        if entry.kind == .review { remarks.append(t("Review: \(entry.newValue) out of 5")) }
         if side == .notes { remarks.append(t("Internal note")) }
         if side == .machine { remarks.append(t("Automated message")) }
         if entry.role == .aiAgent, !entry.isByBuiltInAIAgent { remarks.append(t("AI agent")) }
         if side != .notes, isFromBeforeChange(entry) {
             remarks.append(t("Hidden from the new customer"))
         }
+        if let address = entry.detail("sent_via") { remarks.append(t("Via \(address)")) }
+        if entry.kind == .note, side == .notes {
+            remarks += entry.to.map { address in t("Forwarded to \(address)") }
+        }
+        if entry.isReply == false { remarks.append(t("Not a reply to one of our emails")) }
         return remarks
-            + entry.interaction.compactMap { fact -> String? in
-                switch (fact.name, fact.value) {
-                case ("through", let address): t("Via \(address)")
-                case ("to", let address) where entry.kind == .note && side == .notes:
-                    t("Forwarded to \(address)")
-                case ("answers-our-mail", "no"): t("Not a reply to one of our emails")
-                default: nil
-                }
-            }
     }
 
     private func delivery(of entry: CaseEntry, _ reports: [CaseEntry]) -> HTML {
         // A bounce can follow the relay's acceptance. A failed copy has only its own line.
-        if reports.contains(where: { !$0.text.isEmpty && $0.to == entry.fact("to") }) {
+        if reports.contains(where: { !$0.text.isEmpty && $0.to == entry.to }) {
             return #"<span class="late push">\#(Icon.warning.html()) \#(t("Not delivered"))</span>"#
         }
         if reports.contains(where: \.text.isEmpty) {
@@ -317,7 +312,7 @@ struct ConversationLog {
                 title="\(t("See the email"))">\(Icon.check.html()) \(t("Delivered"))</a>
                 """
         }
-        guard let mail = record.deliveries.first(where: { $0.number == entry.number }) else {
+        guard let mail = record.deliveries.first(where: { $0.entry == entry.number }) else {
             return .nothing
         }
         return mail.problem.isEmpty
@@ -327,7 +322,7 @@ struct ConversationLog {
 
     /// The reason why an entry's email has not left yet.
     private func delay(of entry: CaseEntry) -> HTML? {
-        let problem = record.deliveries.first { $0.number == entry.number }?.problem
+        let problem = record.deliveries.first { $0.entry == entry.number }?.problem
         return Frame.technicalDetails(problem ?? "", t, id: "delay-\(record.id)-\(entry.number)")
     }
 

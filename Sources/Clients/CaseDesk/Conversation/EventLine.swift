@@ -35,36 +35,37 @@ struct EventLine {
         switch (entry.kind, entry.field) {
         case (.created, _) where entry.isByStaff && entry.text.isEmpty:
             t.markup("Created by \(actor)")
-        case (.comment, _) where entry.role == .intake && entry.from.isEmpty:
+        case (.comment, _) where entry.role == .intake && entry.author.type == .system:
             acknowledgement
         case (.comment, _) where isAutomatic && entry.text.isEmpty:
             t.markup("Reminder sent to the customer")
         case (.status, "status"): statusChange
-        case (.status, "help"): "\(t.alert(HelpReason(label: entry.to)))"
+        case (.status, "help"): "\(t.alert(HelpReason(label: entry.newValue)))"
         case (.status, "helped"): t.markup("Supervisor alert dismissed by \(actor)")
         case (.status, "escalation"): escalation
         case (.status, "parked"): parking
-        case (.status, "waiting") where entry.to != "requester":
-            t.markup("\(actor) is waiting on \(entry.to)")
+        case (.status, "waiting") where entry.newValue != "requester":
+            t.markup("\(actor) is waiting on \(entry.newValue)")
         case (.assignment, _) where ["take-back", "escalate"].contains(transition?.action): nil
-        case (.assignment, "owner") where !entry.to.isEmpty: assignment
+        case (.assignment, "owner") where !entry.newValue.isEmpty: assignment
         case (.assignment, "queue"):
             isAutomatic || entry.role == .intake
-                ? t.markup("Transferred to \(log.queues.title(of: entry.to))")
-                : t.markup("Transferred to \(log.queues.title(of: entry.to)) by \(actor)")
-        case (.delivery, "emailed"): t.markup("Unseen replies emailed to \(entry.to)")
+                ? t.markup("Transferred to \(log.queues.title(of: entry.newValue))")
+                : t.markup("Transferred to \(log.queues.title(of: entry.newValue)) by \(actor)")
+        case (.delivery, "emailed"): t.markup("Unseen replies emailed to \(entry.to.joined())")
         case (.scheduledReply, "scheduled"):
             namedTime.map { t.markup("Reply scheduled for \($0) by \(actor)") }
         case (.scheduledReply, "held"):
-            entry.to == HoldReason.cancelled.label
+            entry.newValue == HoldReason.cancelled.label
                 ? t.markup("Scheduled reply cancelled by \(actor)")
                 : t.markup("Scheduled reply not sent")
         case (.scheduledReply, "discarded"): t.markup("Scheduled reply removed by \(actor)")
         case (.field, _): fieldChange
-        case (.survey, _): t.markup("\(actor) gave a satisfaction rating of \(entry.to) out of 5")
+        case (.survey, _):
+            t.markup("\(actor) gave a satisfaction rating of \(entry.newValue) out of 5")
         case (.redaction, "words"): t.markup("Words were redacted by \(actor)")
         case (.redaction, _):
-            entry.to.isEmpty
+            entry.attachment == 0
                 ? t.markup("A message was redacted by \(actor)")
                 : t.markup("An attachment was redacted by \(actor)")
         case (.erased, _):
@@ -73,10 +74,10 @@ struct EventLine {
         }
     }
 
-    /// The time in `entry.to`, which is empty for a parking without an end.
+    /// The time in `entry.newValue`, which is empty for a parking without an end.
     private var namedTime: HTML? {
         let format = Date.ISO8601FormatStyle(includingFractionalSeconds: true)
-        return (try? format.parse(entry.to)).map {
+        return (try? format.parse(entry.newValue)).map {
             Frame.time(Int64($0.timeIntervalSince1970) * 1_000)
         }
     }
@@ -87,11 +88,12 @@ struct EventLine {
     }
 
     private var assignment: HTML {
-        let owner = log.name(entry.to)
+        let owner = log.name(entry.newValue)
         if isAutomatic { return t.markup("Auto-assigned to \(owner)") }
         // The phone system assigns a case to the agent who answers. The built-in AI agent takes one
         // in its customer's command.
-        return entry.to == entry.actor || entry.role == .intake || entry.role == .requester
+        return entry.newValue == entry.author.id || entry.role == .intake
+            || entry.role == .requester
             ? t.markup("Assigned to \(owner)") : t.markup("Assigned to \(owner) by \(actor)")
     }
 
@@ -106,9 +108,9 @@ struct EventLine {
         case .takeBack: t.markup("Taken back by \(actor)")
         case .resume:
             isAutomatic ? t.markup("Resumed automatically") : t.markup("Resumed by \(actor)")
-        case .noAnswer where entry.to == CaseStatus.new.label:
+        case .noAnswer where entry.newValue == CaseStatus.new.label:
             t.markup("Returned to the queue because its owner is unavailable")
-        case .noAnswer where entry.to != CaseStatus.escalated.label:
+        case .noAnswer where entry.newValue != CaseStatus.escalated.label:
             t.markup("Resumed because no reply came")
         case .proposeSolution: t.markup("Resolved by \(actor)")
         case .acceptSolution: t.markup("Solution accepted by \(actor)")
@@ -145,7 +147,7 @@ struct EventLine {
             return t.markup("Escalated because no reply came")
         }
         if isAutomatic || entry.role == .requester { return t.markup("Escalated automatically") }
-        let parts = entry.to.split(separator: ":", maxSplits: 1).map(String.init)
+        let parts = entry.newValue.split(separator: ":", maxSplits: 1).map(String.init)
         guard parts.count == 2 else { return t.markup("Escalated to a supervisor by \(actor)") }
         let target =
             parts[0] == "team" ? log.queues.title(ofTeam: parts[1]) : log.queues.title(of: parts[1])
@@ -153,7 +155,7 @@ struct EventLine {
     }
 
     private var fieldChange: HTML? {
-        let (old, new) = (entry.from, entry.to)
+        let (old, new) = (entry.oldValue, entry.newValue)
         switch entry.field {
         // The changes of name and address that come with a new customer have their own lines.
         case "requester": return nil

@@ -84,11 +84,14 @@ struct MergedConversation: Component {
         let (record, link) = (log.record, LinkKind.mergedFrom.label)
         guard record.actions.contains("mark-sender") else { return [] }
         let repliedAt = entries.last { $0.kind == .comment && $0.isByStaff }?.number ?? 0
-        let undos = entries.filter { $0.field == link && $0.to.isEmpty && $0.number > repliedAt }
+        let undos = entries.filter {
+            $0.field == link && $0.newValue.isEmpty && $0.number > repliedAt
+        }
         let marked = undos.flatMap { undo -> [String] in
             let before = entries.prefix { $0.number < undo.number }
-            let mergedAt = before.last { $0.field == link && $0.to == undo.from }?.number ?? 0
-            return before.filter { $0.field == "sender" && $0.number > mergedAt }.map(\.from)
+            let mergedAt =
+                before.last { $0.field == link && $0.newValue == undo.oldValue }?.number ?? 0
+            return before.filter { $0.field == "sender" && $0.number > mergedAt }.map(\.oldValue)
         }
         return record.senders.filter { $0.kind == .participant && marked.contains($0.address) }.map
         {
@@ -258,7 +261,7 @@ extension CaseEntry {
     }
 
     fileprivate var isMerge: Bool {
-        field == LinkKind.mergedInto.label && kind == .field && !to.isEmpty
+        field == LinkKind.mergedInto.label && kind == .field && !newValue.isEmpty
     }
 }
 

@@ -43,7 +43,7 @@ struct MessageBody {
             return
                 #"<section class="text rich">\#(formatted())</section>\#(plain)\#(remote)\#(files)"#
         }
-        let quotation = entry.fact("folded").map { _ in fold(t("Show quoted text")) }
+        let quotation = entry.detail("quoted_lines").map { _ in fold(t("Show quoted text")) }
         return
             #"<p class="text">\#(highlighted ?? Self.blocks(of: entry.text))</p>\#(quotation)\#(files)"#
     }
@@ -53,7 +53,7 @@ struct MessageBody {
     private var articles: HTML? {
         let isAcknowledgement = entry.role == .intake
         guard let use = entry.articles,
-            isAcknowledgement || entry.role == .aiAgent && entry.fact("channel") != "email"
+            isAcknowledgement || entry.role == .aiAgent && entry.channel != .email
         else { return nil }
         if let article = use.article {
             let title: HTML? =
@@ -99,12 +99,13 @@ struct MessageBody {
     /// because the node has sanitized the HTML and escaped every `<` in its text.
     func formatted(loadsPictures: Bool = false) -> HTML {
         var text = highlighted?.text ?? entry.html
-        for (index, file) in entry.attachments.enumerated() where file.isRedacted {
-            text = text.replacingOccurrences(of: "<img data-file=\"\(index)\"", with: "<img hidden")
+        for (position, file) in zip(1..., entry.attachments) where file.isRedacted {
+            let image = "<img data-attachment=\"\(position)\""
+            text = text.replacingOccurrences(of: image, with: "<img hidden")
         }
         text = text.replacingOccurrences(
-            of: "<img data-file=\"",
-            with: "<img loading=\"lazy\" src=\"\(path)/files/"
+            of: "<img data-attachment=\"",
+            with: "<img loading=\"lazy\" src=\"\(path)/attachments/"
         )
         text = text.replacingOccurrences(
             of: "<details>",
@@ -116,9 +117,9 @@ struct MessageBody {
         return HTML(stringLiteral: text)
     }
 
-    /// The indexes of the attachments that the message's HTML shows in their places.
+    /// The positions of the attachments that the message's HTML shows in their places.
     private var placedPictures: Set<Int> {
-        let start = "img data-file=\"".utf8
+        let start = "img data-attachment=\"".utf8
         let tags = entry.html.utf8.split(separator: UInt8(ascii: "<")).filter {
             $0.starts(with: start)
         }
@@ -133,17 +134,17 @@ struct MessageBody {
         guard !entry.attachments.isEmpty else { return .nothing }
         let placed = placedPictures
         // An email's pictures stay in the list, because its sender may have made them tiny.
-        let listed = entry.attachments.enumerated().filter {
-            entry.plainText == nil || !placed.contains($0.offset)
+        let listed = zip(1..., entry.attachments).filter { position, _ in
+            entry.plainText == nil || !placed.contains(position)
         }
         guard !listed.isEmpty else { return .nothing }
-        let items = listed.map { index, file -> HTML in
+        let items = listed.map { position, file -> HTML in
             guard !file.isRedacted else {
                 return #"<li class="soft"><i>\#(t("Attachment removed"))</i></li>"#
             }
-            let address = "\(path)/files/\(index)"
+            let address = "\(path)/attachments/\(position)"
             let isPicture = file.isPicture
-            let isShown = isPicture && index < Self.picturesMax && !placed.contains(index)
+            let isShown = isPicture && position <= Self.picturesMax && !placed.contains(position)
             let picture: HTML =
                 isShown ? #"<img src="\#(address)" alt="" loading="lazy">"# : .nothing
             let isSound = entry.call != nil || file.mediaType.hasPrefix("audio/")

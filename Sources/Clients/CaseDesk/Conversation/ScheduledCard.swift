@@ -100,14 +100,11 @@ struct ScheduledCard: Component {
 
     /// The values of the composer's fields as a query string, for `later.js`.
     private func composerValues(_ reply: ScheduledReply, _ message: CaseEntry) -> String {
-        func recipients(_ name: String) -> [String] {
-            message.interaction.filter { $0.name == name }.map(\.value)
-        }
-        let cc = recipients("cc")
+        let cc = message.cc
         var values = [
             ("kind", "reply"), ("text", message.text),
             ("cc", cc.filter { !record.copies.contains($0) }.joined(separator: ", ")),
-            ("bcc", recipients("bcc").joined(separator: ", ")),
+            ("bcc", message.bcc.joined(separator: ", ")),
             ("then", reply.resolves ? "resolve" : reply.keepOpen ? "keep-open" : ""),
         ]
         values += cc.map { (Recipients.without + $0, "") }

@@ -13,7 +13,8 @@ struct SenderButtons {
 
     func html(below entry: CaseEntry) -> HTML {
         if entry.kind == .created { return originalSender(of: entry) }
-        guard entry.field == "third-party", entry.from.contains("@") else { return .nothing }
+        guard entry.kind == .comment, entry.author.type == .thirdParty, !entry.author.email.isEmpty
+        else { return .nothing }
         if let link = record.links.first(where: { $0.entry == entry.number }) {
             let other = Frame.link(to: link.caseID, link.number.label)
             return "<small>\(t.markup("Split into case \(other)"))</small>"
@@ -22,7 +23,7 @@ struct SenderButtons {
         func mark(_ kind: SenderKind, _ title: String) -> [HTML] {
             mayMark ? [#"<button name="as" value="\#(kind.label)">\#(title)</button>"#] : []
         }
-        let (address, customer) = (entry.from, t.customer(of: record))
+        let (address, customer) = (entry.author.email, t.customer(of: record))
         let isInProfile = profile?.addresses.contains(address.lowercased()) == true
         let split: [HTML] =
             record.actions.contains("split")
@@ -70,10 +71,12 @@ struct SenderButtons {
     /// Offers to make the sender of a mail that a colleague has forwarded the customer. The forward
     /// then becomes internal, with the colleague's remark.
     private func originalSender(of entry: CaseEntry) -> HTML {
-        guard let address = entry.fact("forwarded-from"), record.actions.contains("update"),
-            entry.fact("from") == record.requester.address
+        guard let address = entry.detail("forwarded_from"), record.actions.contains("update"),
+            entry.author.email == record.requester.address
         else { return .nothing }
-        let (name, subject) = (entry.fact("forwarded-name") ?? "", entry.fact("forwarded-subject"))
+        let (name, subject) = (
+            entry.detail("forwarded_name") ?? "", entry.detail("forwarded_subject")
+        )
         let sender = name.isEmpty ? address : "\(name) (\(address))"
         let title = subject?.isEmpty == false ? Frame.hidden("title", subject ?? "") : .nothing
         return """
@@ -108,9 +111,4 @@ extension Desk {
         }
         return nil
     }
-}
-
-extension CaseEntry {
-    /// Returns a detail of the entry's mail, chat or call.
-    func fact(_ name: String) -> String? { interaction.first { $0.name == name }?.value }
 }

@@ -32,7 +32,7 @@ struct ShownCase: Sendable {
     /// Makes `query` read the entries from the one with `number` on.
     static func ask(from number: UInt64, in query: inout DeskRequest) {
         guard number > 0 else { return }
-        (query.afterNumber, query.entries) = (number - 1, Desk.entriesMax)
+        (query.afterEntry, query.entries) = (number - 1, Desk.entriesMax)
     }
 
     /// Whether `entries`, which begin with the message `after`, are all that an update needs. They
@@ -53,8 +53,9 @@ struct ShownCase: Sendable {
     private func leavesEarlierAlone(_ entry: CaseEntry) -> Bool {
         switch entry.kind {
         case .comment, .note, .review, .survey, .draft, .scheduledReply: true
-        case .status: entry.to != CaseStatus.closed.label && entry.to != CaseStatus.deleted.label
-        case .delivery: (UInt64(entry.from) ?? 0) > after
+        case .status:
+            entry.newValue != CaseStatus.closed.label && entry.newValue != CaseStatus.deleted.label
+        case .delivery: entry.entry > after
         case .field:
             ["title", "priority", "tag", "triggers"].contains(entry.field)
                 || entry.field.hasPrefix("fields.")

@@ -56,7 +56,7 @@ struct CustomerCasePage: Component {
 
     /// Names the owner once they have written to the customer.
     private var owner: HTML? {
-        let last = entries.last { $0.kind == .comment && $0.actor == record.owner }
+        let last = entries.last { $0.kind == .comment && $0.author.id == record.owner }
         guard !record.hasEnded, record.status != .resolved, let last, last.role != .aiAgent else {
             return nil
         }
@@ -64,7 +64,7 @@ struct CustomerCasePage: Component {
     }
 
     private static func name(of entry: CaseEntry) -> HTML {
-        #"<span translate="no">\#(entry.actorName.isEmpty ? entry.actor : entry.actorName)</span>"#
+        #"<span translate="no">\#(entry.author.name.isEmpty ? entry.author.id : entry.author.name)</span>"#
     }
 
     // MARK: Messages
@@ -73,20 +73,21 @@ struct CustomerCasePage: Component {
         guard entry.chat.isEmpty else {
             return "\(entry.chat.reversed().map { message($0, isUnverified: entry.isUnverified) })"
         }
-        let isMine = entry.role == .requester || entry.kind == .created && entry.from.isEmpty
+        let isMine =
+            entry.role == .requester || entry.kind == .created && entry.author.type != .thirdParty
         let author: HTML
         if entry.isUnverified {
             author = unverifiedAuthor
         } else if isMine {
             // Anybody who got the email can write through its link, so that need not be "you".
-            let isByLink = !entry.linkSentTo.isEmpty && session.me.onlyCase.isEmpty
-            author = "\(isByLink ? t("Via the link sent to \(entry.linkSentTo)") : t("You"))"
+            let isByLink = entry.author.byLink && session.me.onlyCase.isEmpty
+            author = "\(isByLink ? t("Via the link sent to \(entry.author.email)") : t("You"))"
         } else if entry.isByBuiltInAIAgent {
             author = #"<span translate="no">\#(session.me.centre)</span>"#
         } else if entry.isByStaff {
             author = Self.name(of: entry)
         } else {
-            let name = entry.from.isEmpty ? session.me.centre : entry.from
+            let name = entry.author.email.isEmpty ? session.me.centre : entry.author.email
             author = #"<span translate="no">\#(name)</span>"#
         }
         let body = MessageBody(t: t, caseID: record.id, entry: entry, root: "my").html

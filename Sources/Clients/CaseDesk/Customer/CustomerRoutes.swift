@@ -75,7 +75,7 @@ extension DeskRoutes {
         var form = Form(session.t, values)
         var new = CreateRequest.with {
             ($0.title, $0.message) = (form.required("title"), form.required("text"))
-            $0.files = values.files
+            ($0.files, $0.channel) = (values.files, .webForm)
         }
         guard form.isValid else { return newCasePage(session, form) }
         // A customer who is not in the directory has a name only in their earlier cases.

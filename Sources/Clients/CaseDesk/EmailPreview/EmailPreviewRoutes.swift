@@ -46,7 +46,7 @@ extension DeskRoutes {
     private func preview(_ session: Session, _ values: FormValues) async throws -> EmailPreview {
         var request = PreviewEmailRequest()
         if let text = values.given("case") { request.caseID = try CaseID(checking: text) }
-        (request.number, request.queue) = (UInt64(values["entry"]) ?? 0, values["queue"])
+        (request.entry, request.queue) = (UInt64(values["entry"]) ?? 0, values["queue"])
         request.acknowledgement = values["kind"] == "acknowledgement"
         request.acknowledgementText = values.given(QueueRule.acknowledgementText.rawValue)
         request.settings = Self.previewedSettings.compactMap { name in

@@ -15,5 +15,5 @@ extension Language {
 
 extension CaseEntry {
     /// True if the built-in AI agent wrote the entry. Its name says what it is, so it needs no label.
-    var isByBuiltInAIAgent: Bool { actor == PrincipalID.assistant.rawValue }
+    var isByBuiltInAIAgent: Bool { author.id == PrincipalID.assistant.rawValue }
 }

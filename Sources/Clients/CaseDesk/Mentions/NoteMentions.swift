@@ -9,14 +9,9 @@ struct NoteMentions {
     /// Returns a colleague's display name, given their principal.
     let name: (String) -> String
 
-    private func people(_ key: String) -> [String] {
-        guard entry.kind == .note, entry.isByStaff else { return [] }
-        return entry.interaction.filter { $0.name == key }.map(\.value)
-    }
-
     /// The note's text or HTML with its mentions highlighted. Nil if it has none.
     var text: HTML? {
-        let mentioned = people(Interaction.mentioned)
+        let mentioned = entry.mentioned
         guard !mentioned.isEmpty else { return nil }
         guard !entry.html.isEmpty else {
             return marking(mentioned, in: entry.text, MessageBody.blocks)
@@ -58,7 +53,7 @@ struct NoteMentions {
 
     /// Tells the author whom the note has not reached.
     func warning(_ t: Language) -> HTML? {
-        let missed = people(Interaction.notMentioned).map(name).joined(separator: ", ")
+        let missed = entry.notMentioned.map(name).joined(separator: ", ")
         guard !missed.isEmpty else { return nil }
         let words = t("Not notified, because they can't see this case: \(missed)")
         return #"<small class="late">\#(Icon.warning.html()) \#(words)</small>"#

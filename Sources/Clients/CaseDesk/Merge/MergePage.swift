@@ -152,7 +152,7 @@ struct MergePage {
             return entries.filter { $0.isMessage && $0.kind != .delivery && !$0.text.isEmpty }
                 .filter {
                     $0.role != .system
-                        && ($0.role != .intake || $0.kind == .created || !$0.from.isEmpty)
+                        && ($0.role != .intake || $0.kind == .created || $0.author.isExternal)
                 }
                 .map { (entry: $0, author: log.author($0), title: record.title) }
         }

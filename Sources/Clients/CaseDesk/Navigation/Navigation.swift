@@ -189,7 +189,7 @@ extension Icon {
         case .email: .mail
         case .chat: .chat
         case .call: .call
-        case .api, nil: .web
+        case .api, .webForm, nil: .web
         }
     }
 

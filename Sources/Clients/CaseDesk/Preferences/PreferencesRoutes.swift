@@ -28,8 +28,8 @@ extension DeskRoutes {
             return try await savePreferences(Form(session.t, values), session)
         }
         form(router, "notifications") { session, _, _, values in
-            try await client.directory.setEmailNotifications(
-                values.given("email") != nil,
+            try await client.directory.setPreferences(
+                .with { $0.emailNotifications = values.given("email") != nil },
                 options: CaseCallOptions(token: session.token)
             )
             return .redirect(to: path)

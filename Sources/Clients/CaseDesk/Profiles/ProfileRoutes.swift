@@ -129,10 +129,10 @@ extension DeskRoutes {
         if session.ownsCases, (1...Completion.wordsBytesMax).contains(customer.company.utf8.count) {
             colleagues = try await client.customers.find(
                 customer.company,
-                limit: ProfilePage.colleaguesMax + 1,
+                pageSize: ProfilePage.colleaguesMax + 1,
                 profilesOnly: true,
                 options: options
-            )
+            ).customers
         }
         return try await ProfilePage(
             session: session,
@@ -163,9 +163,9 @@ extension DeskRoutes {
         if (1...Completion.wordsBytesMax).contains(words.utf8.count) {
             matches = try await client.customers.find(
                 words,
-                limit: Self.matchesMax,
+                pageSize: Self.matchesMax,
                 options: options
-            )
+            ).customers
         }
         return ProfileMergePage(
             session: session,

@@ -54,7 +54,7 @@ struct RedactPage: Component {
         let merged = record.sourceLinks.map {
             (Self.path($0.caseID, view), t("Messages of case \($0.number.label)"))
         }
-        let later = history.entries.suffix(history.more ? 1 : 0).map {
+        let later = history.entries.suffix(history.nextPageToken.isEmpty ? 0 : 1).map {
             (Self.path(record.id, view, after: $0.number), t("Later messages"))
         }
         return (later + merged).map { #"<a class="link" href="\#($0)">\#($1)</a>"# }

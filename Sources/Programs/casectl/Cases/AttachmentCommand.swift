@@ -43,11 +43,11 @@ struct AttachmentCommand: SessionCommand {
 
     @Argument(help: "The case's number or id.") var caseID: String
     @Argument(help: "The entry's number, as case history shows it.") var entry: UInt64
-    @Argument(help: "The attachment's position in the entry, from 1.") var position: UInt32 = 1
+    @Argument(help: "The attachment's position in the entry, from 1.") var attachment: UInt32 = 1
     @OptionGroup var global: GlobalOptions
 
     func validate() throws {
-        guard position > 0 else { throw ValidationError("positions count from 1") }
+        guard attachment > 0 else { throw ValidationError("attachments count from 1") }
     }
 
     func run(_ session: Session) async throws {
@@ -56,7 +56,7 @@ struct AttachmentCommand: SessionCommand {
             let chunk = try await session.client.cases.file(
                 id,
                 entry: entry,
-                index: position - 1,
+                attachment: attachment,
                 chunk: number
             )
             try Terminal.write(chunk.content)

@@ -74,9 +74,8 @@ extension Session {
             lines.add("  text", reply.message?.shownText ?? "")
             let files = reply.message?.attachments.map(\.fileName) ?? []
             lines.add("  attachments", files.joined(separator: ", "))
-            for fact in reply.message?.interaction ?? [] where ["cc", "bcc"].contains(fact.name) {
-                lines.add("  \(fact.name)", fact.value)
-            }
+            for address in reply.message?.cc ?? [] { lines.add("  cc", address) }
+            for address in reply.message?.bcc ?? [] { lines.add("  bcc", address) }
         }
         if record.reopenCount > 0 { lines.add("reopened", "\(record.reopenCount) times") }
         for sender in record.senders {
@@ -138,7 +137,7 @@ extension EscalationTarget {
 extension PendingDelivery {
     /// The delivery as text, such as `entry 4 by email; tried 2 times, again at …: 451 try later`.
     var text: String {
-        var text = "entry \(number) by email\(copy > 0 ? ", copy \(copy)" : "")"
+        var text = "entry \(entry) by email\(copy > 0 ? ", copy \(copy)" : "")"
         if tries > 0 { text += "; tried \(tries) times, again at \(Times.text(nextAtMs))" }
         return problem.isEmpty ? text : "\(text): \(problem)"
     }

@@ -27,11 +27,7 @@ extension CaseEntry {
                 keepLines: true
             )
         }
-        let writer = linkSentTo.isEmpty ? actor : "by the link sent to \(linkSentTo)"
-        let named =
-            handOver != nil
-            ? "escalation" : interaction.first { $0.name == "from" }?.value ?? writer
-        let sender = ([from.isEmpty ? named : from] + doubts).joined(separator: ", ")
+        let sender = ([handOver != nil ? "escalation" : writer] + doubts).joined(separator: ", ")
         let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
         var text = "\n\(Times.text(atMs))  \(sender)\(mark)\(fate)\n"
         for line in shownText.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -44,6 +40,18 @@ extension CaseEntry {
             text += "    [\(attachments.map(\.fileName).joined(separator: ", "))]\n"
         }
         return printable(text, keepLines: true)
+    }
+
+    /// The author's ID, or else their address, name or type.
+    var authorText: String {
+        [author.id, author.email, author.name].first { !$0.isEmpty } ?? author.type.label
+    }
+
+    /// The sender of a message. An email shows the address that it came from.
+    private var writer: String {
+        if author.byLink { return "by the link sent to \(author.email)" }
+        if author.isExternal, channel != nil, !author.email.isEmpty { return author.email }
+        return detail("from") ?? authorText
     }
 
     /// Says what has become of a reply in a live chat. Empty for other entries.
@@ -59,14 +67,9 @@ extension CaseEntry {
 
     /// Reasons to doubt that a mail comes from its claimed sender.
     private var doubts: [String] {
-        let facts = interaction.compactMap { fact -> String? in
-            switch (fact.name, fact.value) {
-            case ("through", let address): "through \(address)"
-            case ("sender", "forged"), ("sender", "own-address"): "unverified sender"
-            case ("answers-our-mail", "no"): "answers none of our emails"
-            default: nil
-            }
-        }
+        var facts = detail("sent_via").map { ["through \($0)"] } ?? []
+        if detail("sender_warning") != nil { facts.append("unverified sender") }
+        if isReply == false { facts.append("answers none of our emails") }
         return isUnverified && !facts.contains("unverified sender") ? ["Unverified"] + facts : facts
     }
 
@@ -75,10 +78,13 @@ extension CaseEntry {
         if let names = triggerNames { return "triggers  \(names.joined(separator: ", "))" }
         var parts: [String] = []
         if !field.isEmpty { parts.append(field) }
-        if !from.isEmpty || !to.isEmpty {
+        if entry > 0 { parts.append("entry \(entry)") }
+        if attachment > 0 { parts.append("attachment \(attachment)") }
+        if kind == .delivery { parts += to }
+        if !oldValue.isEmpty || !newValue.isEmpty {
             // The nodes write the times of these changes as text, in UTC.
             let hasTimes = ["parked", "resolved", "scheduled"].contains(field)
-            let values = [from, to].map { value in
+            let values = [oldValue, newValue].map { value in
                 (hasTimes ? Times.calendarTime(value) : nil).map(Times.text)
                     ?? (value.isEmpty ? "-" : value)
             }
@@ -87,11 +93,10 @@ extension CaseEntry {
         }
         if !text.isEmpty { parts.append(shownText) }
         if !doubts.isEmpty { parts.append("[\(doubts.joined(separator: ", "))]") }
-        for name in ["cc", "bcc"] {
-            let addresses = interaction.filter { $0.name == name }.map(\.value)
-            if !addresses.isEmpty { parts.append("[\(name) \(addresses.joined(separator: ", "))]") }
+        for (name, addresses) in [("cc", cc), ("bcc", bcc)] where !addresses.isEmpty {
+            parts.append("[\(name) \(addresses.joined(separator: ", "))]")
         }
-        if let folded = interaction.first(where: { $0.name == "folded" })?.value {
+        if let folded = detail("quoted_lines") {
             parts.append("[\(folded) lines folded]")
         }
         if !attachments.isEmpty {

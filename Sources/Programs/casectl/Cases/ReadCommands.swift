@@ -278,7 +278,7 @@ struct HistoryCommand: SessionCommand {
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
-        var table = Table("NR", "VERSION", "AT", "ACTION", "ACTOR", "WHAT")
+        var table = Table("NR", "VERSION", "AT", "ACTION", "AUTHOR", "WHAT")
         let pages = HistoryPages(caseID: caseID, wholeTexts: full, staleness: staleness)
         let oldest = try await pages.read(session, after: after) { entry, age in
             try show(entry, age, session, &table)
@@ -301,7 +301,7 @@ struct HistoryCommand: SessionCommand {
             "\(entry.version)",
             Times.text(entry.atMs),
             entry.title,
-            entry.actor,
+            entry.authorText,
             entry.summary
         )
     }
@@ -345,7 +345,7 @@ struct HistoryPages {
             }
             if let age { oldest = max(oldest ?? .zero, age) }
             for entry in page.entries { try show(entry, age) }
-            guard page.more, let last = page.entries.last else { return oldest }
+            guard !page.nextPageToken.isEmpty, let last = page.entries.last else { return oldest }
             after = last.number
         }
     }

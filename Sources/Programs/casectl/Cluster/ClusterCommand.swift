@@ -120,13 +120,13 @@ struct ClusterCommand: AsyncParsableCommand {
         )
 
         @Option(help: "At most this many, up to 100.")
-        var count: UInt32 = 10
+        var limit: UInt32 = 10
 
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.cluster.nights(count: count),
+                try await session.client.cluster.nights(pageSize: limit).nights,
                 columns: ["number", "boundary", "shards_done", "finished"]
             )
         }

@@ -80,7 +80,7 @@ struct OpenCommand: AsyncParsableCommand {
                 keepLines: true
             )
         )
-        let mails = try await session.client.cases.mails(limit: Self.mailsShownMax)
+        let mails = try await session.client.cases.mails(pageSize: Self.mailsShownMax)
         guard mails.count > 0 else { return }
         try session.show(mails.mails, columns: ["case_id", "entry", "since", "tries", "problem"])
         if mails.count > mails.mails.count {

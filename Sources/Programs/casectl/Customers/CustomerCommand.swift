@@ -106,8 +106,8 @@ struct CustomerCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let found = try await session.client.customers.find(
                 words.joined(separator: " "),
-                limit: limit
-            )
+                pageSize: limit
+            ).customers
             try session.show(found, columns: ["id", "name", "company", "addresses", "phones"])
         }
     }

@@ -31,13 +31,10 @@ struct AuditCommand: AsyncParsableCommand {
         @Option(help: "At most this many, 1 to 500.")
         var limit: UInt32 = 100
 
-        @Option(help: "Only those before the change with this number.")
-        var below: UInt64 = 0
-
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let changes = try await session.client.directory.changes(below: below, limit: limit)
+            let changes = try await session.client.directory.changes(pageSize: limit).changes
             var table = Table("NUMBER", "AT", "BY", "FROM", "WHAT", "CHANGED")
             for change in changes {
                 table.add(

@@ -16,7 +16,7 @@ struct NotificationsCommand: AsyncParsableCommand {
 
             EXAMPLES
               casectl agent notifications on
-              casectl agent notifications on --name anna --email-language sv
+              casectl agent notifications on --name anna
             """
     )
 
@@ -26,18 +26,13 @@ struct NotificationsCommand: AsyncParsableCommand {
     @Option(help: "The person's name in the directory. Default: yourself.")
     var name: String?
 
-    @Option(help: "The language of the emails and the desk, such as sv. Default: as before.")
-    var emailLanguage: String?
-
     @OptionGroup var keyOption: KeyOption
     @OptionGroup var global: GlobalOptions
 
     func run() async throws {
         try await Session.run(global, key: keyOption.key) { session in
-            let version = try await session.client.directory.setEmailNotifications(
-                state == .on,
-                of: name ?? "",
-                language: emailLanguage ?? "",
+            let version = try await session.client.directory.setPreferences(
+                .with { ($0.name, $0.emailNotifications) = (name ?? "", state == .on) },
                 options: session.call
             )
             try session.show(

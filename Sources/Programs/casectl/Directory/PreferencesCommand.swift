@@ -5,7 +5,7 @@ import CaseClient
 struct PreferencesCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "preferences",
-        abstract: "Change your own name, signature or language. It needs no admin.",
+        abstract: "Change your own name, signature or language. Admins can do it for others.",
         discussion: """
             EXAMPLES
               casectl agent preferences --display-name "Anna Berg" --desk-language sv
@@ -22,6 +22,9 @@ struct PreferencesCommand: AsyncParsableCommand {
     @Option(help: "The language of your desk and of emails to you, such as sv. Empty for none.")
     var deskLanguage: String?
 
+    @Option(help: "The person's name in the directory. Default: yourself.")
+    var name: String?
+
     @OptionGroup var keyOption: KeyOption
     @OptionGroup var global: GlobalOptions
 
@@ -34,11 +37,12 @@ struct PreferencesCommand: AsyncParsableCommand {
     func run() async throws {
         let request = SetPreferencesRequest.with {
             ($0.displayName, $0.signature, $0.language) = (displayName, signature, deskLanguage)
+            $0.name = name ?? ""
         }
         try await Session.run(global, key: keyOption.key) { session in
             let directory = session.client.directory
             let version = try await directory.setPreferences(request, options: session.call)
-            try session.show(directoryVersion: version, "your preferences are saved")
+            try session.show(directoryVersion: version, "the preferences are saved")
         }
     }
 }

@@ -45,8 +45,8 @@ private struct QueueOptions: EntryOptions {
     @Option(help: "An email address, number or widget whose contacts wait here. Repeatable.")
     var address: [String] = []
 
-    @Flag(inversion: .prefixedNo, help: "A reply sets the case to pending. Default: yes.")
-    var commentPends: Bool?
+    @Flag(inversion: .prefixedNo, help: "A reply leaves the case open instead of pending.")
+    var keepOpen: Bool?
 
     @Flag(inversion: .prefixedNo, help: "Acknowledge each email that opens a case.")
     var acknowledge: Bool?
@@ -159,7 +159,7 @@ private struct QueueOptions: EntryOptions {
         for choice in asCompany { entry[choice.rule] = "" }
         if let team { entry.team = team }
         if !address.isEmpty { entry.addresses = address.given }
-        if let commentPends { entry.commentPends = commentPends }
+        if let keepOpen { entry.keepOpen = keepOpen }
         if let acknowledge { entry.acknowledges = acknowledge }
         if let acknowledgementText { entry.acknowledgement = acknowledgementText }
         if let signature { entry.signature = signature }

@@ -159,7 +159,7 @@ extension PendingDelivery: JSONConvertible {
     var json: JSONValue {
         [
             "case_id": caseIDText,
-            "entry": number,
+            "entry": entry,
             "copy": copy,
             "since": Times.json(sinceMs),
             "tries": tries,
@@ -271,24 +271,21 @@ extension CaseEntry: JSONConvertible {
             "version": version,
             "kind": kind.label,
             "at": Times.json(atMs),
-            "actor": JSONValue.optional(actor),
-            "role": JSONValue.optional(role.label),
-            "link_sent_to": JSONValue.optional(linkSentTo),
+            "author": author,
             "action": JSONValue.optional(action),
             "staff_only": staffOnly,
-            "is_unverified": isUnverified,
-            "text": text,
-            "plain_text": plainText,
-            "field": JSONValue.optional(field),
-            "from": JSONValue.optional(from),
-            "to": JSONValue.optional(to),
-            "attachments": attachments,
-            "interaction": interaction,
-            "has_raw": hasRaw,
-            "call": call,
-            "is_redacted": isRedacted,
-            "articles": articles,
-            "hand_over": JSONValue.optional(handOver.label)
+            "text": text
+        ]
+    }
+}
+
+extension Author: JSONConvertible {
+    var json: JSONValue {
+        [
+            "type": type.label,
+            "id": JSONValue.optional(id),
+            "name": JSONValue.optional(name),
+            "email": JSONValue.optional(email)
         ]
     }
 }
@@ -785,7 +782,7 @@ extension Queue: JSONConvertible {
             "team": team,
             "display_name": JSONValue.optional(displayName),
             "addresses": addresses,
-            "comment_pends": commentPends,
+            "keep_open": keepOpen,
             "acknowledges": acknowledges,
             "signature": JSONValue.optional(signature),
             "skills": skills,

@@ -171,8 +171,9 @@ struct ChatCommand: AsyncParsableCommand {
                 guard entry.kind == .created || entry.kind == .comment else { return }
                 var shown = entry
                 let isOwn = entry.kind == .created || entry.role == .requester
-                shown.actor =
-                    isOwn ? "You" : entry.actorName.isEmpty ? entry.actor : entry.actorName
+                if isOwn || !entry.author.name.isEmpty {
+                    shown.author.id = isOwn ? "You" : entry.author.name
+                }
                 try session.show(entry.json, shown.conversation)
             }
             try await session.client.cases.markSeen(CaseID(checking: id), through: last)

@@ -31,7 +31,7 @@ struct EmailCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mails = try await session.client.cases.mails(limit: limit)
+            let mails = try await session.client.cases.mails(pageSize: limit)
             try session.show(
                 mails.mails,
                 columns: ["case_id", "entry", "since", "tries", "next_at", "problem"]
@@ -83,7 +83,7 @@ struct EmailCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let caseID = try await session.caseID(ifGiven: id)
             let email = try await session.client.cases.previewEmail(
-                .with { ($0.caseID, $0.number) = (caseID, entry) }
+                .with { ($0.caseID, $0.entry) = (caseID, entry) }
             )
             let whole = """
                 From: \(email.fromName) <\(email.fromAddress)>

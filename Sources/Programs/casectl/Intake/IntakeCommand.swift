@@ -43,7 +43,7 @@ struct IntakeCommand: AsyncParsableCommand {
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mails = try await session.client.intake.refusedMails(limit: limit)
+            let mails = try await session.client.intake.refusedMails(pageSize: limit).mails
             try session.show(mails, columns: ["at", "from", "reason"])
         }
     }

@@ -195,7 +195,7 @@ struct ArticleCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.knowledge.versions(of: name),
+                try await session.client.knowledge.versions(of: name).versions,
                 columns: [
                     "version", "changed_at", "changed_by", "public", "automatic", "text_bytes",
                     "question_count", "title",

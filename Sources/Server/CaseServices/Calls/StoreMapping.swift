@@ -7,13 +7,13 @@ import Primitives
 
 extension CaseEntry {
     /// Whether `text` omits part of the mail, such as its quoted history.
-    var isFolded: Bool { interaction.contains { $0.name == "folded" } }
+    var isFolded: Bool { detail("quoted_lines") != nil }
 
     /// Replaces the shortened text with the mail's full text.
     mutating func unfold(to whole: String) {
         guard whole.utf8.count > text.utf8.count else { return }
         text = whole
-        interaction.removeAll { $0.name == "folded" }
+        interaction.removeAll { $0.name == "quoted_lines" }
     }
 
     /// Converts a history entry to its protobuf message. The store has already removed the parts

@@ -165,32 +165,63 @@ package struct GetCase: Hashable, Sendable, ProtoMessage {
     }
 }
 
-package struct GetHistory: Hashable, Sendable, ProtoMessage {
-    package var caller: Actor
-    package var id: CaseID
-    package var request: HistoryRequest
+package struct GetHistory: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var caller: Actor
+        internal var id: CaseID
+        internal var request: HistoryRequest
+
+        internal init(
+            caller: Actor,
+            id: CaseID,
+            request: HistoryRequest
+        ) {
+            self.caller = caller
+            self.id = id
+            self.request = request
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(3, self.request)
+            writer.plain(2, self.id)
+            writer.plain(1, self.caller)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.caller = try reader.plain(1)
+            self.id = try reader.plain(2)
+            self.request = try reader.plain(3)
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var caller: Actor {
+        get { box.value.caller }
+        _modify { Box.makeUnique(&box); yield &box.value.caller }
+    }
+    package var id: CaseID {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
+    package var request: HistoryRequest {
+        get { box.value.request }
+        _modify { Box.makeUnique(&box); yield &box.value.request }
+    }
 
     package init(
         caller: Actor,
         id: CaseID,
         request: HistoryRequest
     ) {
-        self.caller = caller
-        self.id = id
-        self.request = request
+        box = Box(Fields(caller: caller, id: id, request: request))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.request)
-        writer.plain(2, self.id)
-        writer.plain(1, self.caller)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caller = try reader.plain(1)
-        self.id = try reader.plain(2)
-        self.request = try reader.plain(3)
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 package struct VerifyCase: Hashable, Sendable, ProtoMessage {
@@ -1080,19 +1111,25 @@ package struct ReadLatestMail: Hashable, Sendable, ProtoMessage {
 /// Lists one shard's refused mails, for which no case was created.
 package struct ListRefusedMails: Hashable, Sendable, ProtoMessage {
     package var limit: Int
+    /// Leaves out the emails that arrived later.
+    package var through: Timestamp
 
     package init(
-        limit: Int
+        limit: Int,
+        through: Timestamp
     ) {
         self.limit = limit
+        self.through = through
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.through)
         writer.plain(1, self.limit)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.limit = try reader.plain(1)
+        self.through = try reader.plain(2)
     }
 }
 
@@ -1456,19 +1493,26 @@ package struct OutboundMessage: Hashable, Sendable, ProtoMessage, CustomReflecta
 /// Lists one shard's mails that await delivery.
 package struct ListMails: Hashable, Sendable, ProtoMessage {
     package var limit: Int
+    /// The sort key of the last email of the previous page: its time, case, entry and recipient. Empty
+    /// for the first page.
+    package var after: [UInt64]
 
     package init(
-        limit: Int
+        limit: Int,
+        after: [UInt64] = []
     ) {
         self.limit = limit
+        self.after = after
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(2, self.after)
         writer.plain(1, self.limit)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.limit = try reader.plain(1)
+        self.after = try reader.repeated(2)
     }
 }
 

@@ -292,11 +292,11 @@ package struct EmailLayout: Sendable {
             .replacingOccurrences(of: "<details><summary>…</summary>", with: "<div>")
             .replacingOccurrences(of: "</details>", with: "</div>")
             .replacingOccurrences(of: "<div data-p", with: "<div style=\"margin:1em 0\" data-p")
-            .components(separatedBy: " data-file=\"")
+            .components(separatedBy: " data-attachment=\"")
         var html = pieces[0]
         for piece in pieces.dropFirst() {
             let digits = piece.prefix(while: \.isNumber)
-            let index = firstFile + Int(UInt16(digits) ?? 0)
+            let index = firstFile + Int(UInt16(digits) ?? 1) - 1
             pictures.insert(index)
             html += " src=\"cid:\(OutgoingMail.contentID(ofFile: index))"
             html += piece.dropFirst(digits.count)

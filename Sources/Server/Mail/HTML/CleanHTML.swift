@@ -410,7 +410,7 @@ final class CleanHTML {
             guard type?.hasPrefix("image/") == true else {
                 return write(HTMLEscape.escaped("[\(attachments[index].fileName)]".utf8))
             }
-            tagRange = "data-file=\"\(index)\""
+            tagRange = "data-attachment=\"\(index + 1)\""
             if !isFolded { isMarked = true }
         } else if Self.isURL(source, schemes: ["https://", "http://"]) {
             tagRange = "data-src=\"\(HTMLEscape.escaped(source.utf8))\""

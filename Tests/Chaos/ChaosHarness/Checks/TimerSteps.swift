@@ -10,7 +10,7 @@ enum TimerSteps {
         var steps: [LifecycleModel.Step] = []
         for entry in entries {
             if entry.kind == .assignment, entry.field == "owner" {
-                owner = entry.to.isEmpty ? nil : PrincipalID(entry.to)
+                owner = entry.newValue.isEmpty ? nil : PrincipalID(entry.newValue)
             }
             guard entry.role == .system, let (input, status) = moves[entry.action] else { continue }
             var step = LifecycleModel.Step(unknown: input, from: from)

@@ -140,7 +140,7 @@ package struct ChaosRun: Sendable {
     private func lastNight(_ stage: Stage) async throws -> Night? {
         let admin = try stage.client("admin")
         return try await stage.insist("the nights") {
-            try await admin.cluster.nights(count: 1).first
+            try await admin.cluster.nights(pageSize: 1).nights.first
         }
     }
 

@@ -110,10 +110,10 @@ struct DistributionTests {
         var freeSince: [String: Int64] = [:]
         var longest = (steady: Int64(0), killed: Int64(0))
         for entry in entries.sorted(by: { $0.atMs < $1.atMs }) where waiting > 0 {
-            if entry.field == "owner", !entry.to.isEmpty {
+            if entry.field == "owner", !entry.newValue.isEmpty {
                 waiting -= 1
-                inHand[entry.to, default: 0] += 1
-                if let since = freeSince[entry.to] {
+                inHand[entry.newValue, default: 0] += 1
+                if let since = freeSince[entry.newValue] {
                     let isKilled = kills.contains { since - 1_000 < $0 && $0 < entry.atMs }
                     let wait = entry.atMs - since
                     if isKilled {
@@ -122,10 +122,10 @@ struct DistributionTests {
                         longest.steady = max(longest.steady, wait)
                     }
                 }
-                freeSince[entry.to] = inHand[entry.to] == maximum ? nil : entry.atMs
-            } else if entry.field == "status", entry.to == "closed" {
-                inHand[entry.actor, default: 0] -= 1
-                freeSince[entry.actor] = freeSince[entry.actor] ?? entry.atMs
+                freeSince[entry.newValue] = inHand[entry.newValue] == maximum ? nil : entry.atMs
+            } else if entry.field == "status", entry.newValue == "closed" {
+                inHand[entry.author.id, default: 0] -= 1
+                freeSince[entry.author.id] = freeSince[entry.author.id] ?? entry.atMs
             }
         }
         return longest

@@ -49,16 +49,16 @@ final class Journey {
         try await travel(to: begin)
         // Check that the job does not start early. On a busy machine, `begin` may already have
         // passed, which skips this check.
-        var last = try await admin.cluster.nights(count: 1).first
+        var last = try await admin.cluster.nights(pageSize: 1).nights.first
         while clock.now < begin {
             #expect(last?.boundaryMs ?? 0 < begin.rawValue, "a night began early")
             for found in try await batches.first?.now(reader) ?? [] where clock.now < begin {
                 #expect(found.status == .closed, "\(found.id) was archived before its night")
             }
-            last = try await admin.cluster.nights(count: 1).first
+            last = try await admin.cluster.nights(pageSize: 1).nights.first
         }
         while last?.boundaryMs ?? 0 < begin.rawValue || last?.finished != true {
-            last = try await admin.cluster.nights(count: 1).first
+            last = try await admin.cluster.nights(pageSize: 1).nights.first
         }
         #expect(last?.boundaryMs == begin.rawValue, "a night began at another time")
         nightsSeen += 1

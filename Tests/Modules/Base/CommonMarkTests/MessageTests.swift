@@ -49,7 +49,7 @@ import Testing
     @Test func anImageIsAFileOfTheMessageOrElseLoadsNothing() {
         #expect(
             html("![\"x\"](attachment:a%20b.png)")
-                == #"<p><img data-file="1" data-name="a b.png" alt="&quot;x&quot;"></p>"#
+                == #"<p><img data-attachment="2" data-name="a b.png" alt="&quot;x&quot;"></p>"#
         )
         for address in [
             "attachment:c.png", "attachment:", "https://a.se/b.png", "/cases/1/files/0",

@@ -161,7 +161,7 @@ import Testing
             try ScriptedServer.Answer.reply(
                 HistoryResponse.with {
                     $0.entries = [.with { $0.number = UInt64(number) }]
-                    $0.more = more
+                    $0.nextPageToken = more ? "next" : ""
                 }
             )
         }
@@ -171,7 +171,7 @@ import Testing
                 numbers.append(entry.number)
             }
             #expect(numbers == [1, 2])
-            let after = try server.requests(HistoryRequest.self).map(\.afterNumber)
+            let after = try server.requests(HistoryRequest.self).map(\.afterEntry)
             #expect(after == [0, 1])
         }
     }

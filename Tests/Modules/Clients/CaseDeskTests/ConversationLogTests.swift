@@ -17,35 +17,35 @@ import Testing
     private func markup(
         _ kind: EntryKind,
         _ role: Role,
-        _ facts: [(String, String)] = []
+        by type: AuthorType,
+        _ change: (inout CaseEntry) -> Void = { _ in }
     ) -> String {
-        let entry = CaseEntry.with {
-            $0.kind = kind
-            $0.role = role
-            $0.actor = role == .agent ? "eva" : "channel:email:"
-            $0.text = "Words"
-            // Mimic the server, which sets `from` only on messages that the customer did not write.
-            $0.from = kind == .comment ? facts.first { $0.0 == "from" }?.1 ?? "" : ""
-            $0.interaction = facts.map { fact in
-                .init(fact.0, fact.1)
-            }
+        var entry = CaseEntry.with {
+            ($0.kind, $0.role, $0.text) = (kind, role, "Words")
+            ($0.author.type, $0.author.id) = (type, role == .agent ? "eva" : "")
         }
+        change(&entry)
         return log.entries([entry]).map(\.text).joined()
     }
 
     @Test func callRecordIsShownAsAStaffEntry() {
-        let call = markup(.created, .requester, [("channel", "call"), ("agent", "eva")])
+        let call = markup(.created, .requester, by: .customer) {
+            ($0.channel, $0.interaction) = (.call, [NamedValue("agent", "eva")])
+        }
         #expect(call.contains(#"class="entry us""#) && call.contains("<b>Eva Lind</b>"))
         #expect(!call.contains("Ann"))
     }
 
     @Test func mailThatClaimsOurAddressIsNotShownAsOurs() {
-        let mail = [("channel", "email"), ("from", "help@example.com"), ("sender", "own-address")]
         for kind in [EntryKind.created, .comment, .note] {
-            let markup = markup(kind, .intake, mail)
+            let markup = markup(kind, .intake, by: kind == .created ? .customer : .thirdParty) {
+                ($0.channel, $0.author.email) = (.email, "help@example.com")
+                $0.interaction = [NamedValue("sender_warning", "own_address")]
+            }
             #expect(!markup.contains(#"class="entry us""#) && markup.contains("Unverified sender"))
         }
-        #expect(!markup(.created, .intake, [("sender", "not-proved")]).contains("Unverified"))
+        let usual = markup(.created, .intake, by: .customer) { $0.senderVerified = false }
+        #expect(!usual.contains("Unverified"))
     }
 
     @Test func entryKeepsItsAuthorWhenTheCustomerChanges() {
@@ -53,31 +53,36 @@ import Testing
         log.customerChangedAt = 2
         let entry = CaseEntry.with {
             ($0.number, $0.kind, $0.role) = (1, .comment, .requester)
-            $0.actor = "mailto:ben@example.org"
+            ($0.author.id, $0.author.email) = ("mailto:ben@example.org", "ben@example.org")
         }
         #expect(log.author(entry) == "ben@example.org")
     }
 
     @Test func automaticMailIsMarked() {
-        let mail = [("channel", "email"), ("from", "bot@example.com"), ("automatic", "autoReply")]
-        #expect(markup(.note, .intake, mail).contains(#"class="entry machine""#))
+        let mail = markup(.note, .intake, by: .thirdParty) {
+            $0.interaction = [NamedValue("automated", "auto_reply")]
+        }
+        #expect(mail.contains(#"class="entry machine""#))
     }
 
     @Test func customerEntriesHaveTheDefaultStyle() {
-        let mail = [("channel", "email"), ("from", "ann@example.com")]
-        let markup = markup(.created, .requester, mail)
+        let markup = markup(.created, .requester, by: .customer) {
+            ($0.channel, $0.author.email) = (.email, "ann@example.com")
+        }
         #expect(markup.contains(#"class="entry""#) && markup.contains("<b>Ann</b>"))
     }
 
     /// If a third party writes to a case, their mail address is shown. Their display name alone
     /// could impersonate the customer.
     @Test func thirdPartyIsShownWithTheirAddress() {
-        let mail = [("channel", "email"), ("from", "ben@example.org"), ("from-name", "Ann")]
-        #expect(markup(.comment, .intake, mail).contains("<b>Ann (ben@example.org)</b>"))
+        let mail = markup(.comment, .intake, by: .thirdParty) {
+            ($0.author.name, $0.author.email) = ("Ann", "ben@example.org")
+        }
+        #expect(mail.contains("<b>Ann (ben@example.org)</b>"))
     }
 
     @Test func caseCreatedByStaffShowsTheirName() {
-        let markup = markup(.created, .agent)
+        let markup = markup(.created, .agent, by: .agent)
         #expect(markup.contains("<b>Eva Lind</b>") && markup.contains("Internal note"))
     }
 
@@ -103,7 +108,7 @@ import Testing
         ]
         let entries = zip(1..., messages).map { number, message in
             CaseEntry.with {
-                ($0.kind, $0.role, $0.actor) = message
+                ($0.kind, $0.role, $0.author.id) = message
                 ($0.number, $0.text) = (UInt64(number), "Words")
             }
         }
@@ -117,11 +122,11 @@ import Testing
     @Test func bouncedReplyIsNoLongerShownAsDelivered() {
         let reply = CaseEntry.with {
             ($0.number, $0.kind, $0.role, $0.text) = (2, .comment, .agent, "Words")
-            $0.interaction = [.init("to", "ann@example.com")]
+            $0.to = ["ann@example.com"]
         }
         let reports = ["", "550 no such user"].map { failure in
             CaseEntry.with {
-                ($0.kind, $0.from, $0.to, $0.text) = (.delivery, "2", "ann@example.com", failure)
+                ($0.kind, $0.entry, $0.to, $0.text) = (.delivery, 2, ["ann@example.com"], failure)
             }
         }
         #expect(log.entries([reply, reports[0]])[0].text.contains("Delivered"))
@@ -134,9 +139,9 @@ import Testing
                 $0.number = UInt64(number)
                 $0.kind = .field
                 $0.field = "tag"
-                $0.to = "tag \(number)"
+                $0.newValue = "tag \(number)"
                 $0.role = .agent
-                $0.actor = "eva"
+                $0.author.id = "eva"
             }
         }
         let lines = log.entries(steps)

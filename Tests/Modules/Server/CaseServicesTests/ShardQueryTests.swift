@@ -80,7 +80,7 @@ import Testing
                 try travels(GetHistory(caller: Self.kim, id: id, request: .init()), shard)
                 let staff = Actor(id: PrincipalID("sam"), role: .supervisor)
                 try travels(VerifyCase(caller: staff, id: id, request: .init()), shard)
-                let raw = GetRawRequest.with { $0.number = 1 }
+                let raw = GetRawRequest.with { $0.entry = 1 }
                 try travels(GetRawMessage(caller: Self.kim, id: id, request: raw), shard)
                 try travels(ListCases(list), shard)
                 #expect(try ListCases(list).read(shard).records.count == 1)

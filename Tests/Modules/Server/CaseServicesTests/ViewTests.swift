@@ -79,7 +79,7 @@ import Testing
     @Test func anEntryCarriesItsContext() {
         let found = entry(.noteAdded(text: "n", interaction: nil))
         #expect(found.number == 3 && found.version == 2 && found.atMs == 50)
-        #expect(found.actor == "anna" && found.role == .agent)
+        #expect(found.author.id == "anna" && found.role == .agent)
         #expect(found.staffOnly && found.hasRaw)
     }
 
@@ -102,7 +102,7 @@ import Testing
                 (.commentAdded(message, byThirdParty: false), .comment, "m", "", "", ""),
                 (
                     .commentAdded(CaseMessage(text: "m", from: "x@y"), byThirdParty: true),
-                    .comment, "m", "third-party", "x@y", ""
+                    .comment, "m", "", "", ""
                 ),
                 (.noteAdded(text: "n", interaction: nil), .note, "n", "", "", ""),
                 (.interactionAttached(interaction, text: "i"), .interaction, "i", "", "", ""),
@@ -163,7 +163,7 @@ import Testing
             let found = entry(event)
             #expect(found.kind == kind, "\(event)")
             #expect(found.text == text && found.field == field, "\(event)")
-            #expect(found.from == from && found.to == to, "\(event)")
+            #expect(found.oldValue == from && found.newValue == to, "\(event)")
         }
         #expect(entry(table[5].0).action == "accept")
     }
@@ -186,8 +186,8 @@ import Testing
         let found = entry(
             .commentAdded(CaseMessage(text: "m", interaction: interaction), byThirdParty: false)
         )
-        #expect(found.interaction.map(\.name) == ["channel", "key", "sent-at", "from"])
-        #expect(found.interaction.map(\.value).first == "email")
+        #expect(found.interaction.map(\.name) == ["sent_at", "from"])
+        #expect(found.channel == .email && found.messageID == "id@host")
         #expect(found.attachments.map(\.fileName) == ["a.png"])
         #expect(found.attachments[0].sha256 == attachment.sha256)
         #expect(found.attachments[0].byteCount == 7)

@@ -106,7 +106,7 @@ import Testing
 
     @Test func picturesStayInTheirPlaces() throws {
         let pasted = try parse(page("a<img src=\"data:image/png;base64,\(Self.png)\">b"))
-        #expect(pasted.html == "a<img data-file=\"0\" alt=\"\">b")
+        #expect(pasted.html == "a<img data-attachment=\"1\" alt=\"\">b")
         #expect(pasted.attachments.map(\.fileName) == ["attachment-1.png"])
         let mislabelled = file("application/octet-stream; name=shot\nContent-ID: <A b@c>")
         let related = try parse(
@@ -117,7 +117,7 @@ import Testing
             related.attachments.map { [$0.fileName, $0.mediaType] } == [["shot.png", "image/png"]]
         )
         let between = try parse(multipart("mixed", "\na", file("image/png"), page("b")))
-        #expect(between.html == "<div>a</div><div><img data-file=\"0\" alt=\"\"></div>b")
+        #expect(between.html == "<div>a</div><div><img data-attachment=\"1\" alt=\"\"></div>b")
     }
 
     @Test func outlookReplyWithALogoKeepsItsHTML() throws {

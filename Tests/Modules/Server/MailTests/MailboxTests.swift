@@ -63,7 +63,7 @@ import Testing
         let quote = QuotedMessage(
             heading: ["From: Ann <ann@example.net>"],
             text: "Dark",
-            html: #"<b>Dark</b><img data-file="0" alt="">"#
+            html: #"<b>Dark</b><img data-attachment="1" alt="">"#
         )
         var layout = EmailLayout(company: "", languageCode: "en", [.text("Known?"), .quote(quote)])
         (layout.firstQuotedFile, layout.footer) = (1, "[Case \(id)]")

@@ -105,7 +105,7 @@ function draw(line, token) {
   // A line needs a text, so files without one are sent with their names.
   bubble.hidden = line.text === line.files.map(file => file.name).join(", ");
   bubble.after(...line.files.flatMap((file, index) => {
-    const path = token && `files/${line.number}/${index}`, images = bubble.querySelectorAll(`img[data-file="${index}"]`);
+    const path = token && `attachments/${line.number}/${index + 1}`, images = bubble.querySelectorAll(`img[data-attachment="${index + 1}"]`);
     if (!images.length || !path) return drawFile(file, path, token);
     // A picture that does not arrive can still be asked for as a file.
     localAddress(path, token).then(src => images.forEach(image => Object.assign(image, { src, onclick: () => drawFile({ ...file, isPicture: false }, path, token).click() })),

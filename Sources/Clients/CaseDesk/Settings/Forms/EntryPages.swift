@@ -148,9 +148,9 @@ extension EntryPages {
         // The audit log has the display name. Supervisors can't read it, and their entries have none.
         if !calls.section.isForSupervisors {
             let recent = try await calls.directory.changes(
-                limit: recentChangesMax,
+                pageSize: recentChangesMax,
                 options: calls.options
-            )
+            ).changes
             let newest = recent.first { $0.subject == Entry.auditSubject && $0.name == name }
             guard let newest, newest.removed else { return .nothing }
             change = newest

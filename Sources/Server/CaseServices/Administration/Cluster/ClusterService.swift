@@ -260,14 +260,22 @@ package struct ClusterService: Sendable {
         _ actor: Actor
     ) throws(WireError) -> @Sendable (SystemState) -> NightsResponse {
         try Self.requireStaff(actor)
-        guard request.count <= Self.nightsMax else {
-            throw WireError.invalid("count", "must be at most \(Self.nightsMax)")
-        }
-        let count = request.count == 0 ? Self.nightsDefault : Int(request.count)
+        let paging = try Paging(
+            "archive runs",
+            size: request.pageSize,
+            token: request.pageToken,
+            default: Self.nightsDefault,
+            max: Self.nightsMax
+        )
+        let below = try paging.numbers(1)?[0] ?? .max
         return { state in
-            NightsResponse.with {
-                $0.nights = state.nights.suffix(count).reversed().map(Night.init)
+            let older = state.nights.reversed().map(Night.init).filter { $0.number < below }
+            var response = NightsResponse()
+            response.nights = Array(older.prefix(paging.size))
+            if older.count > paging.size {
+                response.nextPageToken = paging.token(afterNumbers: older[paging.size - 1].number)
             }
+            return response
         }
     }
 }

@@ -27,6 +27,7 @@ package final class ServiceContext: Sendable {
     /// Whether a node has been heard from in the last few seconds.
     package let isAlive: @Sendable (NodeID) -> Bool
     let readJobs = Atomic(0)
+    private let ownDeskURL = Mutex("")
     let callers = KnownCallers()
     let budgets = Budgets()
     let visitorLimits = VisitorLimits()
@@ -78,6 +79,15 @@ package final class ServiceContext: Sendable {
     var directory: DirectoryView {
         DirectoryView(version: system.machine.version, presence: presence)
     }
+
+    /// The beginning of the URLs in responses: the public URL, or else this node's own desk. Empty
+    /// if there is neither, so that the URLs are paths.
+    var siteURL: String {
+        let given = system.machine.state.settings.deskAddress
+        return given.isEmpty ? ownDeskURL.withLock { $0 } : given
+    }
+
+    package func noteDesk(at url: String) { ownDeskURL.withLock { $0 = url } }
 
     // MARK: Where a command goes
 

@@ -31,10 +31,12 @@ struct PageBudget {
 extension CaseEntry {
     /// The estimated encoded size: the text fields plus a fixed allowance.
     var pageBytes: Int {
-        var bytes = 256 + text.utf8.count + from.utf8.count + to.utf8.count + field.utf8.count
+        var bytes = 256 + text.utf8.count + oldValue.utf8.count + newValue.utf8.count
+        bytes += field.utf8.count + messageID.utf8.count + author.name.utf8.count
+        for address in to + cc + bcc { bytes += 8 + address.utf8.count }
         bytes += html.utf8.count + (plainText?.utf8.count ?? 0)
         for file in attachments {
-            bytes += 64 + file.fileName.utf8.count + file.mediaType.utf8.count
+            bytes += 256 + file.fileName.utf8.count + file.mediaType.utf8.count
         }
         for pair in interaction { bytes += pair.pageBytes }
         return bytes

@@ -8,6 +8,8 @@ extension Case {
         // Remove staff-only fields here too, in case the caller has not done so.
         self.init(forStaff ? record : record.redactedForRequester())
         waitsForCustomer = record.status == .pending && record.pendingReason == .requester
+        url = (forStaff ? "/desk/mine/" : "/my/") + idText
+        if channelInfo.count > 1 { channelInfo = channelInfo.joiningEqualNames }
         chat?.isLive = record.isLiveChat
         isMerged = record.mergedInto != nil
         if let shown = record.lastMessage?.shownText { lastMessage?.text = shown }
@@ -49,6 +51,21 @@ extension Case {
                 $0.reason = reason
             }
         }
+    }
+}
+
+extension [NamedValue] {
+    /// JSON shows the list as an object, so an email's recipients become one value.
+    fileprivate var joiningEqualNames: [NamedValue] {
+        var joined: [NamedValue] = []
+        for pair in self {
+            if let index = joined.firstIndex(where: { $0.name.hasSameBytes(as: pair.name) }) {
+                joined[index].value += ", " + pair.value
+            } else {
+                joined.append(pair)
+            }
+        }
+        return joined
     }
 }
 

@@ -109,6 +109,6 @@ extension CaseEntry {
     /// The other case, if the entry links, merges or separates two cases.
     var otherCase: CaseID? {
         guard kind == .field, LinkKind(label: field) != nil else { return nil }
-        return CaseID(to.isEmpty ? from : to)
+        return CaseID(newValue.isEmpty ? oldValue : newValue)
     }
 }

@@ -55,7 +55,8 @@ extension CreateRequest {
         let given: [(field: String, isGiven: Bool)] = [
             ("queue", !queue.isEmpty), ("priority", priority != nil),
             ("tags", !tags.isEmpty), ("fields", !fields.isEmpty), ("links", !links.isEmpty),
-            ("channel", channel != nil), ("channel_info", !channelInfo.isEmpty), ("send", send),
+            ("channel", channel != nil && channel != .webForm),
+            ("channel_info", !channelInfo.isEmpty), ("send", send),
         ]
         if let first = given.first(where: \.isGiven) {
             throw RequestError(first.field, "can be set only by staff")

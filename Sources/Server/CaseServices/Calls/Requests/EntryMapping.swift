@@ -1,3 +1,4 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
@@ -47,9 +48,8 @@ extension CaseEntry {
         number = context.number
         version = context.version
         atMs = context.at.rawValue
-        actor = context.actor.rawValue
+        author = Author(event, context)
         role = context.role
-        if context.isByLink { linkSentTo = ContactURI.address(in: context.actor.rawValue) ?? "" }
         staffOnly = context.isStaffOnly
         hasRaw = context.hasRaw
         isUnverified = event.isUnverified
@@ -60,7 +60,7 @@ extension CaseEntry {
     mutating func hideScheduledReply() {
         guard kind == .scheduledReply else { return }
         (text, html, attachments, interaction, articles) = ("", "", [], [], nil)
-        plainText = nil
+        (plainText, cc, bcc) = (nil, [], [])
     }
 
     private mutating func fill(_ event: CaseEvent) {
@@ -68,10 +68,10 @@ extension CaseEntry {
         case .created(let new):
             kind = .created
             set(new.firstMessage)
-        case .commentAdded(let message, let byThirdParty):
+            if new.channel == .webForm { channel = .webForm }
+        case .commentAdded(let message, _):
             kind = .comment
             set(message)
-            if byThirdParty { field = "third-party" }
         case .noteAdded(let text, let interaction):
             kind = .note
             self.text = text
@@ -129,8 +129,8 @@ extension CaseEntry {
         case .erased(let reason): set(.erased, text: reason)
         case .redacted(let redaction) where redaction.words != nil: set(.redaction, field: "words")
         case .redacted(let redaction):
-            let position = redaction.attachment == 0 ? "" : "\(redaction.attachment)"
-            set(.redaction, from: "\(redaction.entry)", to: position)
+            kind = .redaction
+            (entry, attachment) = (redaction.entry, redaction.attachment)
         case .serviceLevel(let goal, let isLate):
             set(
                 .status,
@@ -147,15 +147,15 @@ extension CaseEntry {
             set(.field, text: run.names.joined(separator: "\n"), field: "triggers")
         case .helped: set(.status, field: "helped")
         case .repliesUnseen(_, let mail):
-            set(.delivery, field: mail == nil ? "no-address" : "emailed", to: mail?.sentTo ?? "")
+            set(.delivery, field: mail == nil ? "no-address" : "emailed")
+            to = mail.map { [$0.sentTo] } ?? []
         case .deliveryEnded(let report):
             set(
                 .delivery,
                 text: report.failure,
-                field: report.failure.isEmpty ? "delivered" : "not-delivered",
-                from: "\(report.entry)",
-                to: report.recipient
+                field: report.failure.isEmpty ? "delivered" : "not-delivered"
             )
+            (entry, to) = (report.entry, report.recipient.isEmpty ? [] : [report.recipient])
         }
     }
 
@@ -169,14 +169,13 @@ extension CaseEntry {
         self.kind = kind
         self.text = text
         self.field = field
-        self.from = from
-        self.to = to
+        oldValue = from
+        newValue = to
     }
 
     private mutating func set(_ message: CaseMessage) {
         text = message.text
         articles = message.articles
-        if !message.from.isEmpty { from = message.from }
         if let found = message.interaction { set(found) }
     }
 
@@ -207,21 +206,59 @@ extension CaseEntry {
         html = found.html
         attachments = found.attachments
         arrivedAtMs = found.arrivedAt.rawValue
-        interaction = [NamedValue("channel", found.channel.label)]
-        if !found.externalKey.isEmpty {
-            interaction.append(NamedValue("key", found.externalKey))
+        // The channel `api` only carries the attachments and details of other messages.
+        if found.channel != .api { channel = found.channel }
+        messageID = found.externalKey
+        if found.sentAt != .zero { interaction = [NamedValue("sent_at", found.sentAt.description)] }
+        if !found.sentTo.isEmpty { to = [found.sentTo] }
+        if found.channel == .email, found.info.contains(where: { $0.name == "from" }) {
+            senderVerified = true
         }
-        if found.sentAt != .zero {
-            interaction.append(NamedValue("sent-at", found.sentAt.description))
-        }
-        if found.arrivedAt != .zero {
-            interaction.append(NamedValue("arrived-at", found.arrivedAt.description))
-        }
-        if !found.sentTo.isEmpty {
-            interaction.append(NamedValue("to", found.sentTo))
-        }
-        interaction += found.info
+        for stored in found.info { add(stored) }
+        // The recipients by which an incoming email is routed include those in Cc.
+        let copies = cc
+        if found.sentTo.isEmpty { to.removeAll(where: copies.contains) }
         if found.channel == .chat { setChat(begunAt: found.sentAt) }
+    }
+
+    /// Puts one of `Interaction.info` into its field, or else into `interaction`.
+    private mutating func add(_ stored: NamedValue) {
+        let value = stored.value
+        switch stored.name {
+        case "to": to.append(value)
+        case Interaction.copy: cc.append(value)
+        case Interaction.blindCopy: bcc.append(value)
+        case Interaction.mentioned: mentioned.append(value)
+        case Interaction.notMentioned: notMentioned.append(value)
+        case Interaction.answersOurs: isReply = value == "yes"
+        case Interaction.sender:
+            senderVerified = false
+            if value != Interaction.notProved { addDetail("sender_warning", value.snakeCased) }
+        case "from" where value == author.email, "from-name" where value == author.name: break
+        case "through": addDetail("sent_via", value)
+        case "folded": addDetail("quoted_lines", value)
+        case "automatic": addDetail("automated", value.snakeCased)
+        case "automatic-answer": addDetail("allows_auto_reply", value)
+        case Interaction.forwards: if value != "0" { addDetail("forwarded_entry", value) }
+        default: addDetail(stored.name.snakeCased, value)
+        }
+    }
+
+    /// JSON shows `interaction` as an object, so a name may occur only once.
+    private mutating func addDetail(_ name: String, _ value: String) {
+        if detail(name) == nil { interaction.append(NamedValue(name, value)) }
+    }
+}
+
+extension String {
+    /// `startedAt` and `reply-to` as `started_at` and `reply_to`.
+    fileprivate var snakeCased: String {
+        var result = ""
+        for character in self {
+            if character == "-" || character.isUppercase { result += "_" }
+            if character != "-" { result += character.lowercased() }
+        }
+        return result
     }
 }
 

@@ -21,7 +21,7 @@ protocol CaseRead: ShardQuery where Answer: CallMessage {
     /// Builds the response. The caller's access to `record` has already been checked.
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> Answer
     /// Adds directory data, which shards do not have, to the response.
-    static func finish(_ answer: inout Answer, _ state: SystemState)
+    static func finish(_ answer: inout Answer, for reader: Role, _ context: ServiceContext)
     /// Adds what this node has heard of a live chat to the response for staff.
     static func add(_ hints: HintBoard, to answer: inout Answer)
     /// Returns the other cases that the response names. Their own shards know their numbers.
@@ -34,7 +34,7 @@ protocol CaseRead: ShardQuery where Answer: CallMessage {
 }
 
 extension CaseRead {
-    static func finish(_ answer: inout Answer, _ state: SystemState) {}
+    static func finish(_ answer: inout Answer, for reader: Role, _ context: ServiceContext) {}
     static func add(_ hints: HintBoard, to answer: inout Answer) {}
     static func otherCases(in answer: Answer) -> [CaseID] { [] }
     static func add(numbers: [CaseID: CaseNumber], to answer: inout Answer) {}
@@ -104,6 +104,7 @@ extension GetCase: CaseRead {
             case .replyScheduled(let reply) = entry.event
         {
             answer.scheduledReply?.message = CaseEntry(entry)
+            answer.scheduledReply?.message?.addAttachmentPaths(in: record.id)
             answer.scheduledReply?.resolves = reply.resolves
             answer.scheduledReply?.keepOpen = !reply.resolves && !reply.setsPending
         }
@@ -128,7 +129,7 @@ extension GetCase: CaseRead {
 extension GetCase {
     /// The actions that `Execute` does not take, because they are steps of other calls.
     fileprivate static let otherCalls: Set<ActionName> = [
-        .receiveMerge, .unlinkMerge, .signIn, .endChat,
+        .receiveMerge, .unlinkMerge, .signIn, .endChat, .attachInteraction,
     ]
 
     static func otherCases(in answer: Case) -> [CaseID] { answer.links.map(\.caseID) }
@@ -150,7 +151,8 @@ extension GetCase {
         answer.chat?.hasLeft = hints.hasLeft(id)
     }
 
-    static func finish(_ answer: inout Case, _ state: SystemState) {
+    static func finish(_ answer: inout Case, for reader: Role, _ context: ServiceContext) {
+        let state = context.system.machine.state
         if state.mailFacts == nil, !answer.isSample {
             (answer.answersTo, answer.copies) = ("", [])
             answer.actions.removeAll { $0 == ActionName.forward.label }
@@ -158,14 +160,17 @@ extension GetCase {
         if !state.settings.asksSatisfaction {
             answer.actions.removeAll { $0 == ActionName.submitSurvey.label }
         }
-        answer.nameStaff(state)
+        answer.finish(context)
+        answer.scheduledReply?.message?.finish(for: reader, context)
     }
 }
 
 extension Case {
-    /// Fills in the display names of the owner and, if the author is staff, of the last message's
-    /// author.
-    mutating func nameStaff(_ state: SystemState) {
+    /// Completes the URL, and fills in the display names of the owner and, if the author is staff,
+    /// of the last message's author.
+    mutating func finish(_ context: ServiceContext) {
+        let state = context.system.machine.state
+        url = context.siteURL + url
         // Only the copy for staff has a stage.
         if stage != nil { ownerName = state.principal(PrincipalID(owner))?.title ?? owner }
         guard let last = lastMessage, !last.customers else { return }
@@ -185,14 +190,12 @@ extension GetHistory {
         }
     }
 
-    static func finish(_ answer: inout HistoryResponse, _ state: SystemState) {
-        for index in answer.entries.indices {
-            answer.entries[index].translateUsualText(state)
-            answer.entries[index].wordSummary(state)
-            let actor = state.principal(PrincipalID(answer.entries[index].actor))
-            guard let actor, actor.role.isStaff else { continue }
-            answer.entries[index].actorName = actor.title
-        }
+    static func finish(
+        _ answer: inout HistoryResponse,
+        for reader: Role,
+        _ context: ServiceContext
+    ) {
+        for index in answer.entries.indices { answer.entries[index].finish(for: reader, context) }
     }
 }
 
@@ -209,16 +212,20 @@ extension GetHistory: CaseRead {
     }
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> HistoryResponse {
-        guard request.pageSize <= CasesService.pageMax else {
-            throw WireError.invalid("page_size", "must be at most \(CasesService.pageMax)")
-        }
-        let size =
-            request.pageSize == 0 ? CasesService.historyPageDefault : Int(request.pageSize)
+        let paging = try Paging(
+            "entries \(record.id)",
+            size: request.pageSize,
+            token: request.pageToken,
+            max: CasesService.pageMax
+        )
+        let size = paging.size
         var page = PageBudget(itemsMax: size)
         var response = HistoryResponse()
-        var after = request.afterNumber
+        var after = max(request.afterEntry, try paging.numbers(1)?[0] ?? 0)
+        // A stranger may be reading, and staff may have filled in a real customer's details.
+        let knowsCustomer = caller.role != .requester || !record.isUnverified
         // The store may return fewer entries than requested. Only an empty page marks the end.
-        while !response.more {
+        while response.nextPageToken.isEmpty {
             let found = try shard.entries(
                 of: record.id,
                 after: after,
@@ -234,14 +241,19 @@ extension GetHistory: CaseRead {
                 if caller.role == .aiAgent { entry.hideScheduledReply() }
                 // An email's recipients may be a real customer's, whom staff took the visitor for.
                 if caller.isVisitor, record.isUnverified {
-                    entry.interaction.removeAll(where: \.isRecipient)
+                    (entry.to, entry.cc) = ([], [])
                 }
-                if event.number <= record.publicAfter { entry.staffOnly = true }
+                if event.number <= record.publicAfter {
+                    entry.staffOnly = true
+                } else if knowsCustomer {
+                    entry.author.complete(from: record.requester)
+                }
                 if includesStaff, event.isChatReply {
                     entry.replyState = record.chat?.state(ofReply: event.number)
                 }
                 guard page.take(bytes) else {
-                    response.more = true
+                    let last = response.entries.last?.number ?? 0
+                    response.nextPageToken = paging.token(afterNumbers: last)
                     break
                 }
                 response.entries.append(entry)
@@ -257,6 +269,7 @@ extension GetHistory: CaseRead {
         in shard: ShardReader
     ) throws -> CaseEntry {
         var entry = CaseEntry(event)
+        entry.addAttachmentPaths(in: id)
         if let usual = event.usualText {
             entry.setText(usual, customerLanguage: try shard.language(of: id))
         }
@@ -265,10 +278,6 @@ extension GetHistory: CaseRead {
         }
         return entry
     }
-}
-
-extension NamedValue {
-    fileprivate var isRecipient: Bool { name == "to" || name == Interaction.copy }
 }
 
 extension VerifyCase: CaseRead {
@@ -294,14 +303,14 @@ extension GetRawMessage: CaseRead {
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetRawResponse {
         let bytes = try shard.original(
             of: record.id,
-            entry: request.number,
+            entry: request.entry,
             includeStaff: caller.role != .requester
         ).checked()
         guard let bytes else {
             throw WireError(
                 code: WireError.Code.notFound,
                 kind: .notFound,
-                field: "number",
+                field: "entry",
                 message: "this entry has no raw message"
             )
         }

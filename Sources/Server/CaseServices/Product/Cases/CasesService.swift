@@ -10,8 +10,6 @@ import ShardRuntime
 /// `casecluster.v1.Cases`: commands and reads on cases.
 struct CasesService: Sendable {
     static let name = "casecluster.v1.Cases"
-    /// The default number of history entries per page.
-    static let historyPageDefault = 100
     /// The maximum number of entries or cases per page, so that a page fits into one message.
     static let pageMax = 500
 
@@ -349,7 +347,7 @@ struct CasesService: Sendable {
         _ guidance: RPCMetadata
     ) {
         var response = answer
-        Query.finish(&response, context.system.machine.state)
+        Query.finish(&response, for: actor.role, context)
         if actor.role != .requester { Query.add(context.hints, to: &response) }
         let others = Query.otherCases(in: response)
         let isCustomer = actor.role == .requester && !actor.isVisitor

@@ -148,7 +148,7 @@ struct DeskService: Sendable {
         let entries = HistoryRequest.with {
             $0.caseIDText = record.idText
             let older = record.entryCount - min(record.entryCount, request.entries)
-            $0.afterNumber = max(older, min(request.afterNumber, record.entryCount))
+            $0.afterEntry = max(older, min(request.afterEntry, record.entryCount))
             $0.pageSize = UInt32(CasesService.pageMax)
         }
         async let history = reply.part(cases.handler(GetHistory.self), entries)
@@ -202,8 +202,9 @@ extension DeskResponse {
         var names = Set(viewers)
         names.formUnion([record.owner, record.draft?.by ?? "", record.scheduledReply?.author ?? ""])
         for entry in history.entries {
-            names.formUnion([entry.actor, entry.from, entry.to, entry.call?.agent ?? ""])
-            names.formUnion(entry.interaction.map(\.value))
+            names.formUnion([entry.author.id, entry.oldValue, entry.newValue])
+            names.formUnion([entry.call?.agent ?? "", entry.detail("agent") ?? ""])
+            names.formUnion(entry.mentioned + entry.notMentioned)
         }
         return names
     }

@@ -81,10 +81,9 @@ struct ListService: Sendable {
         let query = list.query
         let deadline = NIODeadline.now() + .milliseconds(Self.searchMilliseconds)
         pages(list, [], by: deadline, reply) { [cases] page, consistency in
-            let state = cases.context.system.machine.version.state
             reply.complete(
                 ListResponse.with {
-                    $0.cases = page.records.map { Case(row: $0, for: actor, state) }
+                    $0.cases = page.records.map { Case(row: $0, for: actor, cases.context) }
                     $0.incomplete = page.isIncomplete
                     guard let next = page.next else { return }
                     $0.nextPageToken = Self.token(next, query.sort)
@@ -209,9 +208,9 @@ extension ListRequest {
 
 extension Case {
     /// Creates a row of a list. The query's scope has checked that `actor` may see the case.
-    init(row record: CaseRecord, for actor: Actor, _ state: SystemState) {
+    init(row record: CaseRecord, for actor: Actor, _ context: ServiceContext) {
         self.init(record, forStaff: actor.role != .requester)
-        nameStaff(state)
+        finish(context)
     }
 }
 

@@ -9,16 +9,47 @@ import WordMatch
 extension CustomerService {
     private static let foundDefault = 10
     static let foundMax = 50
+    /// The most customers on all pages of a search, each of which reads them anew.
+    private static let allPagesMax = 200
 
     func find(
         _ request: FindCustomersRequest,
         by actor: Actor
     ) async throws -> FindCustomersResponse {
         try requirePerson(actor)
-        guard request.limit <= Self.foundMax else {
-            throw WireError.invalid("limit", "must be at most \(Self.foundMax)")
+        let paging = try Paging(
+            "customer search",
+            size: request.pageSize,
+            token: request.pageToken,
+            default: Self.foundDefault,
+            max: Self.foundMax
+        )
+        // A narrow search is cheap, but a wider one need not begin with its results. So a later page
+        // repeats the first page's search, whose size the position holds, and appends the others.
+        let position = try paging.numbers(2) ?? [0, UInt64(paging.size)]
+        guard position[0] <= Self.allPagesMax, (1...UInt64(Self.foundMax)).contains(position[1])
+        else { throw Paging.badToken }
+        let (start, firstSize) = (Int(position[0]), Int(position[1]))
+        var found = try await find(request, by: actor, limit: firstSize + 1)
+        if start > 0 {
+            let listed = Set(found.map(\.id))
+            found += try await find(request, by: actor, limit: Self.allPagesMax)
+                .filter { !listed.contains($0.id) }
         }
-        let limit = request.limit == 0 ? Self.foundDefault : Int(request.limit)
+        let end = min(start + paging.size, Self.allPagesMax)
+        var response = FindCustomersResponse()
+        response.customers = Array(found.prefix(end).dropFirst(start))
+        if min(found.count, Self.allPagesMax) > end {
+            response.nextPageToken = paging.token(afterNumbers: UInt64(end), position[1])
+        }
+        return response
+    }
+
+    private func find(
+        _ request: FindCustomersRequest,
+        by actor: Actor,
+        limit: Int
+    ) async throws -> [Customer] {
         var found = try await context.findProfiles(request.words, for: actor, limit: limit)
         if !request.profilesOnly, found.count < limit, !request.words.allSatisfy(\.isWhitespace) {
             for customer in try await customersOfCases(request.words, by: actor)
@@ -26,7 +57,7 @@ extension CustomerService {
                 found.append(customer)
             }
         }
-        return .with { $0.customers = found }
+        return found
     }
 
     /// Returns the matching customers of the latest cases that the caller may see.

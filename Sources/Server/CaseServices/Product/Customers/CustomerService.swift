@@ -67,7 +67,7 @@ struct CustomerService: Sendable {
         var response = CustomerResponse()
         let state = context.system.machine.version.state
         response.customer = Customer(known, latestName: page.records.latestName, state)
-        response.cases = page.records.map { Case(row: $0, for: actor, state) }
+        response.cases = page.records.map { Case(row: $0, for: actor, context) }
         response.nextPageToken = page.next.map { ListService.token($0, query.sort) } ?? ""
         response.caseCount = isWhole ? UInt64(page.records.count) : try await count(query)
         // Any agent can give a case or a profile any address, so serving a customer must reveal

@@ -8,24 +8,25 @@ import RPCServer
 /// Implements `casecluster.v1.Directory/Changes`, `VerifyChanges` and `Restore` on the directory's
 /// audit chain.
 struct ChangesService: Sendable {
-    /// The default and maximum number of changes per page.
-    static let pageDefault = 100
-    static let pageMax = 500
+    /// The number of changes that a search for a removal reads at a time.
+    private static let pageMax = 500
 
     let context: ServiceContext
     let directory: DirectoryService
 
     func register(in router: inout RPCRouter) {
         router.unary(DirectoryMethods.changes) { request, reply in
-            guard request.limit <= Self.pageMax else {
-                let error = WireError.invalid("limit", "must be at most \(Self.pageMax)")
-                return reply.fail(RPCStatus(error))
-            }
-            let limit = request.limit == 0 ? Self.pageDefault : Int(request.limit)
-            let below = request.below == 0 ? UInt64.max : request.below
             read(reply) { machine in
-                let changes = try machine.changes(below: below, limit: limit)
-                return .with { $0.changes = changes.map { DirectoryChange($0) } }
+                let paging = try Paging("audit", size: request.pageSize, token: request.pageToken)
+                let below = try paging.numbers(1)?[0] ?? .max
+                let changes = try machine.changes(below: below, limit: paging.size + 1)
+                var response = ChangesResponse()
+                response.changes = changes.prefix(paging.size).map { DirectoryChange($0) }
+                if changes.count > paging.size {
+                    let last = changes[paging.size - 1].number
+                    response.nextPageToken = paging.token(afterNumbers: last)
+                }
+                return response
             }
         }
         router.unary(DirectoryMethods.verifyChanges) { _, reply in

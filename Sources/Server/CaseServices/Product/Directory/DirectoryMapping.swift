@@ -103,7 +103,7 @@ extension Queue {
         team = queue.team.rawValue
         displayName = queue.title
         addresses = queue.recipients
-        commentPends = !queue.keepsOpen
+        keepOpen = queue.keepsOpen
         signature = queue.signature
         skills = queue.requiredSkills
         chatsOnly = queue.assignsChatsOnly

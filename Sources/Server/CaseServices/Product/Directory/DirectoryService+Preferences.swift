@@ -7,32 +7,17 @@ import Translations
 
 extension DirectoryService {
     @Sendable
-    func setEmailNotifications(
-        _ request: SetEmailNotificationsRequest,
-        _ actor: Actor
-    ) throws(WireError) -> SystemChange<DirectoryReceipt> {
-        let isMe = request.name.isEmpty || request.name == "me"
-        let language = try knownLanguage(request.language, field: "language")
-        let preferences = Preferences(
-            language: language.isEmpty ? nil : language,
-            hasEmailNotifications: request.enabled
-        )
-        return SystemChange(
-            command: .setPreferences(isMe ? actor.id : PrincipalID(request.name), preferences),
-            answer: DirectoryReceipt.init
-        )
-    }
-
-    @Sendable
     func setPreferences(
         _ request: SetPreferencesRequest,
         _ actor: Actor
     ) throws(WireError) -> SystemChange<DirectoryReceipt> {
-        guard actor.role.hasTeams || actor.role == .admin else {
+        let reachesCustomers = request.displayName != nil || request.signature != nil
+        guard !reachesCustomers || actor.role.hasTeams || actor.role == .admin else {
             throw .forbidden(actor.role, needs: "an agent, a supervisor, a reviewer or an admin")
         }
         try EmailNames.check(request.signature ?? "", field: "signature")
         var preferences = Preferences(signature: request.signature)
+        preferences.hasEmailNotifications = request.emailNotifications
         if let name = request.displayName {
             // A wide or otherwise styled letter would pass for the plain one.
             let words = name.precomposedStringWithCompatibilityMapping.split(separator: " ")
@@ -49,8 +34,9 @@ extension DirectoryService {
         if let code = request.language {
             preferences.language = try knownLanguage(code, field: "language")
         }
+        let isMe = request.name.isEmpty || request.name == "me"
         return SystemChange(
-            command: .setPreferences(actor.id, preferences),
+            command: .setPreferences(isMe ? actor.id : PrincipalID(request.name), preferences),
             answer: DirectoryReceipt.init
         )
     }

@@ -41,7 +41,7 @@ extension DirectoryService {
                 aiSendsUnseen: found.aiSendsUnseen,
                 isAIFirst: found.aiFirst,
                 offerTime: offerTime,
-                keepsOpen: found.commentPends == false,
+                keepsOpen: found.keepOpen,
                 signature: found.signature,
                 overrides: try overrides(of: found),
                 absentTime: absentTime,

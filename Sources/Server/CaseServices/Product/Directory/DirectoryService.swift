@@ -43,7 +43,6 @@ struct DirectoryService: Sendable {
         context.serve(&router, DirectoryMethods.removeQueue, removeQueue)
         remove(&router, DirectoryMethods.revokeToken) { .revokeToken($0) }
         context.change(&router, DirectoryMethods.setPresence, setPresence)
-        context.change(&router, DirectoryMethods.setEmailNotifications, setEmailNotifications)
         context.change(&router, DirectoryMethods.setPreferences, setPreferences)
         context.change(&router, DirectoryMethods.issueToken, issueToken)
         context.change(&router, DirectoryMethods.setLogo, setLogo)

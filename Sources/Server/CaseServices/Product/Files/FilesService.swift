@@ -231,7 +231,7 @@ extension ServiceContext {
         content.reserveCapacity(Int(file.byteCount))
         for chunk in 0..<UInt32(file.chunkCount) {
             let request = GetFileRequest.with {
-                ($0.number, $0.index, $0.chunk) = (entry, UInt32(index), chunk)
+                ($0.entry, $0.attachment, $0.chunk) = (entry, UInt32(index + 1), chunk)
             }
             let query = GetFile(
                 caller: Actor(id: PrincipalID(StoreLimits.systemName), role: .supervisor),
@@ -253,21 +253,22 @@ extension GetFile: CaseRead {
     static let readsFile = true
 
     func answer(about record: CaseRecord, in shard: ShardReader) throws -> GetFileResponse {
-        let isStaff = caller.role != .requester
+        guard request.attachment > 0 else { throw WireError.invalid("attachment", "starts at 1") }
+        let (isStaff, index) = (caller.role != .requester, Int(request.attachment) - 1)
         let missing = WireError(
             code: WireError.Code.notFound,
             kind: .notFound,
-            field: "index",
-            message: "this entry has no such file"
+            field: "attachment",
+            message: "this entry has no such attachment"
         )
-        guard (1...record.entryCount).contains(request.number),
+        guard (1...record.entryCount).contains(request.entry),
             let entry = try shard.entries(
                 of: id,
-                after: request.number - 1,
+                after: request.entry - 1,
                 limit: 1,
                 includeStaff: isStaff
-            ).first, entry.number == request.number,
-            let file = entry.event.interaction?.attachments.dropFirst(Int(request.index)).first,
+            ).first, entry.number == request.entry,
+            let file = entry.event.interaction?.attachments.dropFirst(index).first,
             !file.isRedacted, request.chunk < file.chunkCount
         else { throw missing }
         if case .replyScheduled = entry.event, caller.role == .aiAgent { throw missing }
@@ -276,7 +277,7 @@ extension GetFile: CaseRead {
             throw WireError(
                 code: missing.code,
                 kind: .notFound,
-                field: "index",
+                field: "attachment",
                 message: "this file's content is not stored, or was lost in a restore"
             )
         }

@@ -55,7 +55,7 @@ extension ListRefusedMails: ShardQuery {
     typealias Answer = RefusedResponse
 
     func read(_ shard: ShardReader) throws -> RefusedResponse {
-        let mails = try shard.refusedMails(limit: limit)
+        let mails = try shard.refusedMails(through: through, limit: limit)
         return .with {
             $0.mails = mails.map { at, mail in
                 .with {

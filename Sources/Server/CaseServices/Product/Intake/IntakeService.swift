@@ -28,24 +28,33 @@ struct IntakeService: Sendable {
         router.unary(IntakeMethods.refused, calling: refused)
     }
 
-    /// The default and maximum number of rejected mails per response.
-    private static let refusedDefault = 100
-    private static let refusedMax = 500
-
     @Sendable
     private func refused(_ request: RefusedRequest, _ reply: MessageReply<RefusedResponse>) {
         context.answering(reply) { actor throws(WireError) in
             guard actor.role == .supervisor || context.isAdmin(actor) else {
                 throw .forbidden(actor.role, needs: "a supervisor or an admin")
             }
-            guard request.limit <= Self.refusedMax else {
-                throw WireError.invalid("limit", "must be at most \(Self.refusedMax)")
-            }
-            let limit = request.limit == 0 ? Self.refusedDefault : Int(request.limit)
-            context.queryAll(ListRefusedMails(limit: limit), for: reply.context) { result in
+            // The position is a time, and how many emails of that time have been listed.
+            let paging = try Paging("rejected", size: request.pageSize, token: request.pageToken)
+            let position = try paging.numbers(2) ?? [UInt64(Int64.max), 0]
+            guard position[1] <= Int32.max else { throw Paging.badToken }
+            let end = Int(position[1]) + paging.size
+            let through = Timestamp(rawValue: Int64(position[0]))
+            let query = ListRefusedMails(limit: end + 1, through: through)
+            context.queryAll(query, for: reply.context) { result in
                 reply.answer(result) { shards in
                     let mails = shards.flatMap(\.mails).sorted { $0.atMs > $1.atMs }
-                    return .with { $0.mails = Array(mails.prefix(limit)) }
+                    var response = RefusedResponse()
+                    response.mails = Array(mails.prefix(end).dropFirst(end - paging.size))
+                    if mails.count > end {
+                        let last = mails[end - 1].atMs
+                        let listed = mails.prefix(end).count { $0.atMs == last }
+                        response.nextPageToken = paging.token(
+                            afterNumbers: UInt64(clamping: last),
+                            UInt64(listed)
+                        )
+                    }
+                    return response
                 }
             }
         }

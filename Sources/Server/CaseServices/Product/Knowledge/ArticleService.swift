@@ -98,7 +98,15 @@ struct ArticleService: Sendable {
             below: article.version,
             limit: article.keptVersions.count
         )
-        return .with { $0.versions = ([article] + earlier).map { Article(summaryOf: $0, state) } }
+        let paging = try Paging("versions", size: request.pageSize, token: request.pageToken)
+        let below = try paging.numbers(1)?[0] ?? .max
+        let older = ([article] + earlier).filter { $0.version < below }
+        var response = ArticleVersionsResponse()
+        response.versions = older.prefix(paging.size).map { Article(summaryOf: $0, state) }
+        if older.count > paging.size {
+            response.nextPageToken = paging.token(afterNumbers: older[paging.size - 1].version)
+        }
+        return response
     }
 
     @Sendable private static func list(

@@ -11,7 +11,7 @@ import ShardRuntime
 struct HelpService: Sendable {
     static let name = "casecluster.v1.Help"
     private static let requestBytesMax = 16 << 10
-    private static let resultsMax: UInt32 = 20
+    private static let resultsMax = 20
     /// An excerpt is made from this much of a text, so that a search parses little.
     private static let excerptSourceBytes = 1_024
     /// A call counts as this many ordinary ones, because a search or a list costs more.
@@ -23,7 +23,7 @@ struct HelpService: Sendable {
         let (gate, bytesMax) = (router.gate, router.messageBytesMax)
         defer { (router.gate, router.messageBytesMax) = (gate, bytesMax) }
         (router.gate, router.messageBytesMax) = ({ admit($0) }, Self.requestBytesMax)
-        context.serveAnybody(&router, HelpMethods.list) { _, _ in try list() }
+        context.serveAnybody(&router, HelpMethods.list) { request, _ in try list(request) }
         context.serveAnybody(&router, HelpMethods.search) { request, _ in try await search(request)
         }
         context.serveAnybody(&router, HelpMethods.read) { request, _ in try await read(request.id) }
@@ -37,18 +37,29 @@ struct HelpService: Sendable {
         }
     }
 
-    private func list() throws -> PublicArticles {
+    private func list(_ request: ListPublicArticlesRequest) throws -> PublicArticles {
+        let paging = try Paging(
+            "help center",
+            size: request.pageSize,
+            token: request.pageToken,
+            default: 500
+        )
         let state = try currentState()
         let sorted = state.articles.filter(\.isPublic)
             .map { (key: $0.title.lowercased(), article: $0) }.sorted { $0.key < $1.key }
-        return PublicArticles(sorted.map { PublicArticle($0.article) }, state)
+        let (page, next) = try paging.slice(sorted)
+        return PublicArticles(page.map { PublicArticle($0.article) }, state, nextToken: next)
     }
 
     private func search(_ request: SearchPublicArticlesRequest) async throws -> PublicArticles {
-        guard request.limit <= Self.resultsMax else {
-            throw WireError.invalid("limit", "is at most \(Self.resultsMax)")
-        }
-        let limit = request.limit == 0 ? 3 : Int(request.limit)
+        let paging = try Paging(
+            "help search",
+            size: request.pageSize,
+            token: request.pageToken,
+            default: 3,
+            max: Self.resultsMax
+        )
+        let limit = min(try paging.offset() + paging.size + 1, try currentState().articleCount + 1)
         // Strangers must not run up the bill of an embedding endpoint.
         let matches = try await context.suggest(
             request.text,
@@ -57,13 +68,16 @@ struct HelpService: Sendable {
             embeds: false
         )
         let state = try currentState()
-        let found = matches.articles.compactMap { state.publicArticle($0.id) }.map { record in
+        let (page, next) = try paging.slice(
+            matches.articles.compactMap { state.publicArticle($0.id) }
+        )
+        let found = page.map { record in
             var article = PublicArticle(record)
             let start = record.text.utf8.prefix(Self.excerptSourceBytes)
             article.excerpt = Markdown(String(decoding: start, as: UTF8.self)).excerpt()
             return article
         }
-        return PublicArticles(found, state)
+        return PublicArticles(found, state, nextToken: next)
     }
 
     private func read(_ id: String) async throws -> PublicArticles {
@@ -109,8 +123,9 @@ extension PublicArticle {
 }
 
 extension PublicArticles {
-    fileprivate init(_ articles: [PublicArticle], _ state: SystemState) {
+    fileprivate init(_ articles: [PublicArticle], _ state: SystemState, nextToken: String = "") {
         self.init()
+        nextPageToken = nextToken
         let queue = state.settings.defaultQueue
         let chosen = state.widgets.first { $0.queue == queue } ?? state.widgets.first
         self.articles = articles

@@ -51,17 +51,17 @@ struct SuggestionService: Sendable {
         let read = GetCase(caller: actor, id: id, request: .init())
         let record = try await context.query(read, of: shard)
         var request = HistoryRequest()
-        request.afterNumber = record.entryCount - min(record.entryCount, Self.entriesMax)
-        var messages: [String] = request.afterNumber > 0 ? [record.title] : []
+        request.afterEntry = record.entryCount - min(record.entryCount, Self.entriesMax)
+        var messages: [String] = request.afterEntry > 0 ? [record.title] : []
         var language = ""
-        while request.afterNumber < record.entryCount {
+        while request.afterEntry < record.entryCount {
             let read = GetHistory(caller: actor, id: id, request: request)
             let page = try await context.query(read, of: shard)
             messages += page.entries.flatMap { $0.customersWords(title: record.title) }
             let details = page.entries.filter(\.isCustomersMessage).flatMap(\.interaction)
             language = details.last { $0.name == "language" }?.value ?? language
-            guard page.more, let last = page.entries.last else { break }
-            request.afterNumber = last.number
+            guard !page.nextPageToken.isEmpty, let last = page.entries.last else { break }
+            request.afterEntry = last.number
         }
         return (Question(lastOf: messages).text, language)
     }
@@ -131,9 +131,7 @@ extension CaseEntry {
     var isCustomersMessage: Bool {
         switch kind {
         case .created: role?.isStaff != true || staffOnly
-        // The acknowledgement has the role of whoever created the case, and the first version.
-        case .comment:
-            version > 1 && (role == .requester || role == .intake) && field != "third-party"
+        case .comment: author.type == .customer
         default: false
         }
     }

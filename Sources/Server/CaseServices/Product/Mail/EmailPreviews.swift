@@ -120,12 +120,12 @@ struct EmailPreviews: Sendable {
     ) async throws -> OutboundMessage {
         try CasesService.requireReader(actor)
         let (id, shard) = try cases.locate(request.caseIDText)
-        let query = ReadOutboundMessage(id: id, entry: request.number, viewer: actor)
+        let query = ReadOutboundMessage(id: id, entry: request.entry, viewer: actor)
         guard let message = try await context.query(query, of: shard) else {
             throw WireError(
                 code: WireError.Code.notFound,
                 kind: .notFound,
-                field: "number",
+                field: "entry",
                 message: "there is no such reply"
             )
         }

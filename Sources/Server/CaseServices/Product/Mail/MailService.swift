@@ -10,9 +10,6 @@ import ShardRuntime
 /// Implements `casecluster.v1.Cases/Mails` and `RetryMails`, which list and retry undelivered mail
 /// to customers.
 struct MailService: Sendable {
-    /// The default and maximum number of mails per response.
-    static let pageDefault = 100
-    static let pageMax = 500
     /// The maximum number of mails that one command retries.
     static let retriesMax = UInt32(StoreLimits.sweepPageMax)
 
@@ -34,21 +31,19 @@ struct MailService: Sendable {
     private func mails(_ request: MailsRequest, _ reply: MessageReply<MailsResponse>) {
         cases.context.answering(reply) { actor throws(WireError) in
             try require(actor)
-            guard request.limit <= Self.pageMax else {
-                throw WireError.invalid("limit", "must be at most \(Self.pageMax)")
-            }
-            let limit = request.limit == 0 ? Self.pageDefault : Int(request.limit)
-            cases.context.queryAll(ListMails(limit: limit), for: reply.context) { result in
+            let paging = try Paging("outbox", size: request.pageSize, token: request.pageToken)
+            let query = ListMails(limit: paging.size + 1, after: try paging.numbers(4) ?? [])
+            cases.context.queryAll(query, for: reply.context) { result in
                 reply.answer(result) { shards in
-                    let mails = shards.flatMap(\.mails).sorted {
-                        ($0.sinceMs, $0.caseIDText, $0.number) < (
-                            $1.sinceMs, $1.caseIDText, $1.number
-                        )
+                    let mails = shards.flatMap(\.mails).sorted { $0.sortKey < $1.sortKey }
+                    var response = MailsResponse()
+                    response.mails = Array(mails.prefix(paging.size))
+                    response.count = shards.reduce(0) { $0 + $1.count }
+                    if mails.count > paging.size {
+                        let (since, id, entry, copy) = mails[paging.size - 1].sortKey
+                        response.nextPageToken = paging.token(afterNumbers: since, id, entry, copy)
                     }
-                    return .with {
-                        $0.mails = Array(mails.prefix(limit))
-                        $0.count = shards.reduce(0) { $0 + $1.count }
-                    }
+                    return response
                 }
             }
         }
@@ -92,7 +87,7 @@ extension ListMails: ShardQuery {
     typealias Answer = MailsResponse
 
     func read(_ shard: ShardReader) throws -> MailsResponse {
-        let (mails, count) = try shard.waitingDeliveries(limit: limit)
+        let (mails, count) = try shard.waitingDeliveries(after: after, limit: limit)
         return .with {
             $0.mails = mails.map { PendingDelivery($0) }
             $0.count = UInt64(count)
@@ -101,10 +96,14 @@ extension ListMails: ShardQuery {
 }
 
 extension PendingDelivery {
+    fileprivate var sortKey: (UInt64, UInt64, UInt64, UInt64) {
+        (UInt64(clamping: sinceMs), CaseID(caseIDText)?.rawValue ?? 0, entry, UInt64(copy))
+    }
+
     init(_ delivery: Delivery) {
         self.init()
         caseIDText = delivery.caseID.description
-        number = delivery.entry
+        entry = delivery.entry
         copy = delivery.copy
         sinceMs = delivery.since.rawValue
         tries = delivery.tries

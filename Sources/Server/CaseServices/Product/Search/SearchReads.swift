@@ -81,13 +81,15 @@ extension ReadHits: ShardQuery {
         guard let entry = found.first.map(CaseEntry.init) else { return passage }
         passage.staffOnly = entry.staffOnly || number <= record.publicAfter
         let customer = record.requester
-        let sender = [.created, .comment].contains(entry.kind) ? entry.from : ""
+        let sender =
+            entry.author.type == .thirdParty && entry.kind != .note
+            ? (entry.author.email.isEmpty ? entry.author.name : entry.author.email) : ""
         let isOutside = entry.role == .requester || entry.role == .intake
         let isCustomer =
             isOutside && number > record.publicAfter
             && ["", customer.address, customer.principal.rawValue].contains(sender)
         let name = [customer.name, customer.address, customer.phone].first { !$0.isEmpty }
-        passage.author = isCustomer ? name ?? "" : isOutside ? sender : entry.actor
+        passage.author = isCustomer ? name ?? "" : isOutside ? sender : entry.author.id
         passage.isNote = entry.staffOnly && !isOutside
         // If the match is the sender's address, the message's beginning tells more than it does.
         if runs.map(\.text).joined() == passage.author {

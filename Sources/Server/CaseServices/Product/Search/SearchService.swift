@@ -67,7 +67,7 @@ struct SearchService: Sendable {
             response.hits.removeAll { $0.record.number == number }
             if query.below == nil { response.hits.insert(SearchHit(record, [], nil), at: 0) }
         }
-        for index in response.hits.indices { response.hits[index].nameStaff(state) }
+        for index in response.hits.indices { response.hits[index].finish(context) }
         if let next {
             // The cursor may name a matching case that the caller may not see, so it is sealed and
             // its time is rounded up to the hour.
@@ -241,8 +241,9 @@ extension SearchResponse {
 }
 
 extension SearchHit {
-    fileprivate mutating func nameStaff(_ state: SystemState) {
-        record.nameStaff(state)
+    fileprivate mutating func finish(_ context: ServiceContext) {
+        let state = context.system.machine.state
+        record.finish(context)
         for index in passages.indices {
             guard let author = state.principal(PrincipalID(passages[index].author)),
                 author.role != .requester

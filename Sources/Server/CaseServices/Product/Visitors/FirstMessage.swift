@@ -136,7 +136,7 @@ extension WidgetRecord {
         var new = NewCase(
             title: title ?? usual,
             requester: requester,
-            channel: isForm ? .api : .chat,
+            channel: isForm ? .webForm : .chat,
             channelInfo: [NamedValue("widget", name)]
                 + (page.isEmpty ? [] : [NamedValue("page", page)]),
             firstMessage: CaseMessage(text: text, interaction: hasDetails ? details : nil),

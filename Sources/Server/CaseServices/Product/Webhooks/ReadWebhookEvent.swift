@@ -67,7 +67,7 @@ extension ReadWebhookEvent: ShardQuery {
     ) throws -> [CaseEntry] {
         guard item.entryCount > 0 else { return [] }
         let page = HistoryRequest.with {
-            ($0.afterNumber, $0.pageSize) = (
+            ($0.afterEntry, $0.pageSize) = (
                 item.firstEntry - 1, min(item.entryCount, UInt32(CasesService.pageMax))
             )
         }
@@ -107,15 +107,16 @@ extension WebhookEvent {
     private static let titleScalarsMax = 120
 
     /// Adds the parts that need the directory, which shards do not have.
-    mutating func finish(_ state: SystemState) {
+    mutating func finish(_ context: ServiceContext) {
+        let state = context.system.machine.state
         let t = Language.named(state.settings.language) ?? .english
         let kind = WebhookEventType(rawValue: type)
         let headline = kind?.title(t) ?? type
         text = "\(headline): \(data.number)"
         guard var record = data.record else { return }
         var history = HistoryResponse.with { $0.entries = data.entries }
-        GetCase.finish(&record, state)
-        GetHistory.finish(&history, state)
+        GetCase.finish(&record, for: .supervisor, context)
+        GetHistory.finish(&history, for: .supervisor, context)
         (data.record, data.entries) = (record, history.entries)
         let desk = state.settings.deskAddress
         if !desk.isEmpty { data.url = "\(desk)/desk/mine/\(data.caseIDText)" }

@@ -131,7 +131,7 @@ actor WebhookJob: ShardListener {
         var delivery: WebhookDelivery?
         if var event = found.event {
             event.id = webhook.progress.eventID(shard: step.shard, position: found.position)
-            event.finish(context.system.machine.state)
+            event.finish(context)
             let attempts = step.failure.map { $0.eventID == event.id ? $0.attempt : 0 } ?? 0
             delivery = await client.send(event, to: webhook, attempt: attempts + 1)
         }

@@ -38,7 +38,7 @@ import Translations
                 ]
         )
         #expect(Priority.allCases.map(\.label) == ["low", "normal", "high", "urgent"])
-        #expect(CaseChannel.allCases.map(\.label) == ["email", "chat", "call", "api"])
+        #expect(CaseChannel.allCases.map(\.label) == ["email", "chat", "call", "api", "web-form"])
         #expect(LinkKind(label: "follow-up-of") == .followUpOf)
         #expect(LinkKind.followedUpBy.label == "followed-up-by")
         for role in Role.allCases { #expect(Role(label: role.label) == role) }

@@ -46,7 +46,7 @@ import Testing
                 let refused = await refusal {
                     try await node.call(CasesMethods.getRaw, token: token) {
                         $0.caseIDText = id
-                        $0.number = entry.number
+                        $0.entry = entry.number
                     }
                 }
                 if refused == nil { records += 1 }
@@ -71,7 +71,7 @@ import Testing
         for (token, code) in [(rolf, nil), (eve, RPCStatusCode.notFound)] {
             let read = await refusal {
                 try await node.call(CasesMethods.getFile, token: token) {
-                    ($0.caseIDText, $0.number) = (id, 1)
+                    ($0.caseIDText, $0.entry) = (id, 1)
                 }
             }
             #expect(read?.code == code)

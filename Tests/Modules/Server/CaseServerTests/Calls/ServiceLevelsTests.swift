@@ -49,7 +49,7 @@ import Testing
         #expect(try await needHelp(node, other).isEmpty)
         let history = try await node.call(CasesMethods.history, token: boss) { $0.caseIDText = id }
         let marks = history.entries.filter { $0.field == "service-level" }
-        #expect(marks.map(\.to) == ["nearly late", "late"])
+        #expect(marks.map(\.newValue) == ["nearly late", "late"])
         let list = try await node.call(CasesMethods.list, token: boss) { $0.order = .due }
         let times = list.cases.map { $0.answerDueMs == 0 ? $0.solutionDueMs : $0.answerDueMs }
         #expect(times.count > 0 && times == times.sorted())

@@ -307,7 +307,7 @@ import Testing
         #expect(first.text == "Water comes in!")
         #expect(first.attachments.map(\.fileName) == ["ceiling.jpg", "small.png"])
         #expect(first.attachments.first?.byteCount == 5 << 20)
-        #expect(!first.interaction.contains { $0.name == "left-out" })
+        #expect(!first.interaction.contains { $0.name == "left_out" })
         try await node.stop()
     }
 
@@ -321,12 +321,12 @@ import Testing
         _ = try await submit(node, mail("2@x", answering: "1@x", text), channel)
         let short = try #require(try await history(node, first.caseIDText, supervisor).last)
         #expect(short.text == "Still dead")
-        #expect(short.interaction.first { $0.name == "folded" }?.value == "3")
+        #expect(short.interaction.first { $0.name == "quoted_lines" }?.value == "3")
         let whole = try #require(
             try await history(node, first.caseIDText, supervisor, wholeTexts: true).last
         )
         #expect(whole.text.hasSuffix("> Try again"))
-        #expect(!whole.interaction.contains { $0.name == "folded" })
+        #expect(!whole.interaction.contains { $0.name == "quoted_lines" })
         try await node.stop()
     }
 

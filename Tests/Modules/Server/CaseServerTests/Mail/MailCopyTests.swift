@@ -88,7 +88,7 @@ extension MailTests {
             let made = try await submit(scene, "1@kund.example", headers)
             try await solve(scene, made.caseIDText)
             let told = try await awaitDeliveries(scene, made.caseIDText, 2)
-            #expect(told.map(\.to).sorted() == ["ben@kund.example", "rolf@kund.example"])
+            #expect(told.flatMap(\.to).sorted() == ["ben@kund.example", "rolf@kund.example"])
             let found = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }
             #expect(found.status == .resolved && found.dueAtMs > 0)
             let copy = try #require(
@@ -101,7 +101,7 @@ extension MailTests {
                 "Mailbox full\r\n\r\nX-Case-Mail: <\(copy.externalKey)>\r\nSubject: x\r\n"
             let bounce = try await submit(scene, "3@kund.example", report, text: returned)
             #expect(bounce.caseIDText == made.caseIDText && bounce.status == .resolved)
-            #expect(try await deliveries(scene, made.caseIDText).last?.to == "cia@kund.example")
+            #expect(try await deliveries(scene, made.caseIDText).last?.to == ["cia@kund.example"])
             // Now submit a bounce without the undelivered mail's header. It names only the mail
             // thread and the failed recipient.
             let thread = try #require(copy.references.first)
@@ -150,7 +150,7 @@ extension MailTests {
                 text: "Mailbox full"
             )
             #expect(bounce.caseIDText == made.caseIDText && bounce.status == .pending)
-            #expect(try await deliveries(scene, made.caseIDText).last?.to == "boss@firm.example")
+            #expect(try await deliveries(scene, made.caseIDText).last?.to == ["boss@firm.example"])
         }
     }
 

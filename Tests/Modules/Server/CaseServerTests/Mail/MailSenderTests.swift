@@ -84,7 +84,7 @@ extension MailTests {
                 answer.caseIDText == id && answer.outcome == .attached && answer.status == .open
             )
             let said = try #require(try await history(scene, id).last { $0.kind == .comment })
-            #expect(said.role == .intake && said.from == "rolf@home.example")
+            #expect(said.author.type == .thirdParty && said.author.email == "rolf@home.example")
             // On a live case, an unknown sender's mail is shown but does not change the status.
             let question = QuestionAction.with { $0.text = "Vilken sockel?" }
             _ = try await scene.node.execute(id, .requestInfo(question), token: scene.agent)
@@ -98,9 +98,9 @@ extension MailTests {
             )
             #expect(again.caseIDText == id && again.status == .pending)
             let flagged = try #require(try await history(scene, id).last { $0.kind == .comment })
-            #expect(flagged.text == "Pay me!" && flagged.from == "me@evil.example")
+            #expect(flagged.text == "Pay me!" && flagged.author.email == "me@evil.example")
             #expect(
-                flagged.interaction.contains { $0.name == "answers-our-mail" && $0.value == "no" }
+                flagged.isReply == false
             )
         }
     }
@@ -123,9 +123,11 @@ extension MailTests {
             #expect(forged.caseIDText == made.caseIDText && forged.status == .pending)
             let own = try await submit(scene, "3@kund.example", answers, text: "E27")
             #expect(own.outcome == .commented && own.status == .open)
-            let marks = try await history(scene, made.caseIDText).filter { $0.kind != .delivery }
-                .compactMap { $0.interaction.first { $0.name == "sender" }?.value }
-            #expect(marks == ["forged", "not-proved"])
+            let marks = try await history(scene, made.caseIDText).filter {
+                $0.senderVerified == false
+            }
+            .map { $0.detail("sender_warning") }
+            #expect(marks == ["forged", nil])
             // A new case from a forged sender is unverified, and no acknowledgement is sent.
             let other = try await submit(scene, "4@kund.example", "\(verdict)fail\r\n", text: "Hi")
             let found = try await awaitCase(scene, other.caseIDText) { _ in true }

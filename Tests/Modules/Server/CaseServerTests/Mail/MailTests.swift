@@ -255,8 +255,7 @@ import Testing
             #expect(known.caseIDText == made.caseIDText && known.status == .pending)
             let note = try await history(scene, made.caseIDText).last
             #expect(note?.kind == .note)
-            let answers = note?.interaction.first { $0.name == "answers-our-mail" }?.value
-            #expect(answers == "no")
+            #expect(note?.isReply == false)
             let foreign = try await report("3@kund.example", on: "nobody@kund.example")
             #expect(foreign.outcome == .refused && foreign.caseIDText.isEmpty)
             let again = try await report("3@kund.example", on: "nobody@kund.example")
@@ -342,8 +341,8 @@ import Testing
             // Staff can see that the comment was made through the mail's link.
             let entries = try await history(scene, made.caseIDText)
             let said = entries.first { $0.text == answer.text }
-            #expect(said?.linkSentTo == "rolf@kund.example")
-            #expect(entries.first?.linkSentTo.isEmpty == true)
+            #expect(said?.author.byLink == true && said?.author.email == "rolf@kund.example")
+            #expect(entries.first?.author.byLink == false)
             // Signing out ends the browser's session, and leaves the link valid.
             let session = try await scene.node.call(DirectoryMethods.signIn, token: code)
             try await scene.node.call(DirectoryMethods.signOut, token: session.secret)

@@ -38,19 +38,19 @@ import Testing
         ] {
             var numbers: [UInt64] = []
             var found = 0
-            var more = true
-            while more {
+            var next = ""
+            repeat {
                 let page = try await node.call(CasesMethods.history, token: token) {
                     $0.caseIDText = id
-                    $0.afterNumber = numbers.last ?? 0
+                    $0.pageToken = next
                     $0.pageSize = size
                 }
                 #expect(page.entries.count <= Int(size))
-                try #require(!page.entries.isEmpty || !page.more)
+                try #require(!page.entries.isEmpty || page.nextPageToken.isEmpty)
                 numbers += page.entries.map(\.number)
                 found += page.entries.count { $0.kind == .comment }
-                more = page.more
-            }
+                next = page.nextPageToken
+            } while !next.isEmpty
             #expect(found == comments, "page size \(size)")
             #expect(numbers == numbers.sorted() && Set(numbers).count == numbers.count)
         }

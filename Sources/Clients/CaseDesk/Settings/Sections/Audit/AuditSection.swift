@@ -22,18 +22,23 @@ struct AuditPages: SectionPages {
 
     let request: SettingsRequest
     let staff: [Principal]
-    let changes: [DirectoryChange]
+    let log: ChangesResponse
     /// The sections' words by the kinds of the changes.
     var words: [String: [(words: AuditWords, details: AuditWords.Details)]] = [:]
     /// The result of checking the hash chain, if the admin asked for it.
     var verdict: VerifyChangesResponse?
 
+    private var changes: [DirectoryChange] { log.changes }
+
     static func load(_ calls: SettingsCalls) async throws -> Self {
-        let below = UInt64(calls.query["below"]) ?? 0
         var page = try await Self(
             request: calls.request,
             staff: calls.staff(),
-            changes: calls.directory.changes(below: below, limit: rowsMax, options: calls.options)
+            log: calls.directory.changes(
+                pageSize: rowsMax,
+                pageToken: calls.query["page"],
+                options: calls.options
+            )
         )
         let subjects = Set(page.changes.map(\.subject))
         for section in SettingsSection.all {
@@ -62,11 +67,10 @@ struct AuditPages: SectionPages {
                 <small title="\(change.origin)">\(Frame.time(change.atMs))</small></li>
                 """
         }
-        let older: HTML? = changes.last.flatMap { last in
-            changes.count < Self.rowsMax || last.number == 1
-                ? nil
-                : #"<p><a class="button" href="\#(url(nil, ["below": "\(last.number)"]))">\#(t("Older changes"))</a></p>"#
-        }
+        let older: HTML? =
+            log.nextPageToken.isEmpty
+            ? nil
+            : #"<p><a class="button" href="\#(url(nil, ["page": log.nextPageToken]))">\#(t("Older changes"))</a></p>"#
         return SettingsPage(
             request: request,
             actions:

@@ -167,11 +167,10 @@ struct MailboxPages: SectionPages {
         // The list needs every shard. Mailboxes must stay manageable while one is down.
         var refused: [RefusedMail]?
         _ = try await DeskRoutes.failure {
-            let limit = Self.refusedShownMax
             refused = try await calls.client.intake.refusedMails(
-                limit: limit,
+                pageSize: Self.refusedShownMax,
                 options: calls.options
-            )
+            ).mails
         }
         return MailboxesPage(data: self, refused: refused)
     }

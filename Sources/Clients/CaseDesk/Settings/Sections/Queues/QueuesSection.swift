@@ -165,9 +165,9 @@ struct QueuePages: EntryPages {
                 name: "pends",
                 label: t("Set a case to Pending after a reply"),
                 control: Toggle(),
-                apiNames: ["comment_pends"],
-                read: { $0.commentPends != false ? "true" : "" },
-                write: { $0.commentPends = !$1.isEmpty }
+                apiNames: ["keep_open"],
+                read: { $0.keepOpen ? "" : "true" },
+                write: { $0.keepOpen = $1.isEmpty }
             ),
             Property(
                 "signature",

@@ -49,7 +49,7 @@ extension CaseEntry {
 
     /// True for an AI agent's hand-over, unless another program made it: that writes its own summary.
     private var isSummarized: Bool {
-        handOver != nil && (role != .aiAgent || actor == PrincipalID.assistant.rawValue)
+        handOver != nil && (role != .aiAgent || author.id == PrincipalID.assistant.rawValue)
     }
 
     /// Adds the facts for a hand-over's summary. Other entries stay as they are.

@@ -127,10 +127,12 @@ struct DraftService: Sendable {
         while true {
             let page = try await read(GetHistory.self, record, request, by: reader)
             messages += page.entries.compactMap(Prompt.Message.init)
-            guard page.more, let last = page.entries.last, last.number < record.entryCount else {
+            guard !page.nextPageToken.isEmpty, let last = page.entries.last,
+                last.number < record.entryCount
+            else {
                 return messages
             }
-            request.afterNumber = max(last.number, latest)
+            request.afterEntry = max(last.number, latest)
             request.pageSize = UInt32(Self.entriesMax)
         }
     }
@@ -211,7 +213,7 @@ extension Prompt.Message {
         guard !entry.text.isEmpty, !entry.isRedacted else { return nil }
         switch entry.kind {
         case .note, .interaction, .status: self.init(.note, entry.shownText)
-        case .comment where entry.field == "third-party": self.init(.other, entry.text)
+        case .comment where entry.author.type == .thirdParty: self.init(.other, entry.text)
         case .created where entry.role?.isStaff == true, .comment where entry.role?.isStaff == true:
             self.init(entry.staffOnly ? .note : .agent, entry.shownText)
         case _ where entry.isCustomersMessage: self.init(.customer, entry.text)

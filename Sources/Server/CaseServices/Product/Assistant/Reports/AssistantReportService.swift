@@ -14,8 +14,6 @@ struct AssistantReportService: Sendable {
     static let name = "casecluster.v1.AssistantReports"
     static let daysDefault: UInt32 = 30
     private static let daysMax: UInt32 = 366
-    /// The number of cases on a page.
-    static let pageSize = 50
     /// The number of newest cases whose questions are read. Each is matched with the articles and
     /// with all the others.
     static let questionsMax = 200
@@ -54,14 +52,16 @@ struct AssistantReportService: Sendable {
     }
 
     private func articles(
-        _ request: AssistantReportRequest,
+        _ request: AssistantListRequest,
         by actor: Actor
     ) async throws -> ArticleCountsResponse {
         guard actor.role.isStaff || actor.role == .reviewer || context.isAdmin(actor) else {
             throw WireError.forbidden(actor.role, needs: "staff")
         }
+        let paging = try request.paging("article counts")
         let (counts, state) = (try await counts(days: request.days), state)
-        return .with { $0.articles = counts.articles { state.article($0)?.title ?? "" } }
+        let (page, next) = try paging.slice(counts.articles { state.article($0)?.title ?? "" })
+        return .with { ($0.articles, $0.nextPageToken) = (page, next) }
     }
 
     private func cases(
@@ -69,30 +69,37 @@ struct AssistantReportService: Sendable {
         by actor: Actor
     ) async throws -> AssistedCasesResponse {
         try Self.requireSupervisor(actor)
-        let (mark, before) = (try AssistanceMark(request), CaseID(request.pageToken))
-        guard before != nil || request.pageToken.isEmpty else {
-            throw WireError.invalid("page_token", "is not from this list")
-        }
+        let paging = try Paging(
+            "assisted cases",
+            size: request.pageSize,
+            token: request.pageToken,
+            default: 50,
+            max: 100
+        )
+        let (mark, before) = (try AssistanceMark(request), paging.after.flatMap { CaseID($0) })
+        guard before != nil || paging.after == nil else { throw Paging.badToken }
         let query = ListAssisted(
             firstDay: try await firstDay(of: request.days),
             kind: mark.kind.rawValue,
             name: mark.name,
             before: before,
-            limit: UInt32(Self.pageSize + 1)
+            limit: UInt32(paging.size + 1)
         )
         let found = try await context.queryAll(query).joined().sorted { $0.id > $1.id }
-        var response = AssistedCasesResponse.with { $0.cases = Array(found.prefix(Self.pageSize)) }
-        let state = state
-        for index in response.cases.indices { response.cases[index].nameStaff(state) }
-        if found.count > Self.pageSize { response.nextPageToken = found[Self.pageSize - 1].idText }
+        var response = AssistedCasesResponse.with { $0.cases = Array(found.prefix(paging.size)) }
+        for index in response.cases.indices { response.cases[index].finish(context) }
+        if found.count > paging.size {
+            response.nextPageToken = paging.token(after: found[paging.size - 1].idText)
+        }
         return response
     }
 
     private func questions(
-        _ request: AssistantReportRequest,
+        _ request: AssistantListRequest,
         by actor: Actor
     ) async throws -> OpenQuestionsResponse {
         try Self.requireSupervisor(actor)
+        let paging = try request.paging("questions")
         // Cases are spread evenly, so twice a shard's share holds nearly all of the newest.
         let share = min(Self.questionsMax, 2 * Self.questionsMax / context.shards.count + 10)
         let day = try await firstDay(of: request.days)
@@ -105,9 +112,11 @@ struct AssistantReportService: Sendable {
             try Task.checkCancellation()
             if try await !hasArticle(question) { open.append(question) }
         }
+        let (groups, next) = try paging.slice(QuestionGroups.of(open.map(\.text)))
         return .with {
+            $0.nextPageToken = next
             $0.isLimited = found.count > Self.questionsMax || shards.contains { $0.count == share }
-            $0.groups = QuestionGroups.of(open.map(\.text)).map { group in
+            $0.groups = groups.map { group in
                 .with { $0.questions = group.map { open[$0] } }
             }
         }
@@ -138,6 +147,12 @@ struct AssistantReportService: Sendable {
 
     private static func requireSupervisor(_ actor: Actor) throws(WireError) {
         guard actor.role == .supervisor else { throw .forbidden(actor.role, needs: "a supervisor") }
+    }
+}
+
+extension AssistantListRequest {
+    fileprivate func paging(_ list: String) throws(WireError) -> Paging {
+        try Paging(list, size: pageSize, token: pageToken, default: 500)
     }
 }
 
