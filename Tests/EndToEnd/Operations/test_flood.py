@@ -26,7 +26,8 @@ def noise(size):
 
 
 class Browser:
-    def __init__(self, cluster, source):
+    def __init__(self, cluster, source, protocol):
+        self.access = protocol("v1.access_pb2")
         self.connection = http.client.HTTPConnection(cluster.address(1, DESK), timeout=60, source_address=(source, 0))
 
     def post(self, path, body, headers):
@@ -47,6 +48,11 @@ class Browser:
         assert status == 200, answer
         return json.loads(answer)
 
+    def send_access(self, method, **fields):
+        """The service Access is internal, so it has no JSON."""
+        body = getattr(self.access, f"{method}Request")(**fields).SerializeToString()
+        return self.post(f"/casecluster.v1.Access/{method}", body, {"Content-Type": "application/proto"})
+
     def form(self, message):
         body = urllib.parse.urlencode({"email": "eve@evil.example", "message": message})
         return self.post("/form/shop", body, {"Content-Type": "application/x-www-form-urlencoded"})
@@ -56,10 +62,10 @@ class Browser:
 
     def sign_in(self, name, relay):
         """Returns the session of an emailed link, the link, and a case."""
-        self.call("Access/RequestLink", None, email=f"{name}@kund.example", forCustomer=True)
+        assert self.send_access("RequestLink", email=f"{name}@kund.example", for_customer=True)[0] == 200
         mail = until("the link arrives", lambda: next((mail for to, mail in relay.mails if to == name), None))
         link = {"secret": re.search(r"/my/signin#(\S+)", text(mail))[1]}
-        token = self.call("Access/OpenLink", None, **link)["token"]
+        token = self.access.SignInToken.FromString(self.send_access("OpenLink", **link)[1]).token
         return token, link, self.call("Cases/Create", token, message="Hello")["caseId"]
 
 
@@ -82,9 +88,8 @@ def attacks(browser, token, link, case, chat):
         "new chat": lambda: browser.send("Visitors/Begin", None, widget="shop", key=os.urandom(16).hex(), text=noise(4_000)),
         "find a chat": lambda: browser.send("Visitors/Resume", None, widget="shop", guestCase=case, key=os.urandom(16).hex()),
         "line": lambda: browser.send("Visitors/Send", chat, text=noise(4_000)),
-        "new link": lambda: browser.send(
-            "Access/RequestLink", None, email=f"{os.urandom(20).hex()}@evil.example", forCustomer=True),
-        "used link": lambda: browser.send("Access/OpenLink", None, **link),
+        "new link": lambda: browser.send_access("RequestLink", email=f"{os.urandom(20).hex()}@evil.example", for_customer=True),
+        "used link": lambda: browser.send_access("OpenLink", **link),
         "wrong token": lambda: browser.send("Cases/List", "cct_" + os.urandom(30).hex()),
         "help": lambda: browser.send("Help/Search", None, text=noise(4_000)),
     }
@@ -99,14 +104,14 @@ def sizes(cluster):
 @pytest.mark.release(job="flood")
 @pytest.mark.timeout(3_600)
 @pytest.mark.parametrize("only", [None, ("short comment", "used link")], ids=["all", "keys"])  # Long requests leave no budget for keys.
-def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay, only):
+def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay, protocol, only):
     cluster.servers = lambda _: cluster.address(1)
     cluster.start([1], program=["env", "LD_PRELOAD=libjemalloc.so.2", *CASENODE])  # A debug build lacks the released allocator.
     for line in ("queue set default --address help@example.com", "widget add shop", f"settings set mail-relay {relay.url}",
                  "settings set desk-address https://desk.example.com"):
         cluster.ctl("admin", *line.split())
     cluster.add("sam", "--role", "supervisor")
-    honest, stranger = Browser(cluster, HONEST), Browser(cluster, STRANGER)
+    honest, stranger = Browser(cluster, HONEST, protocol), Browser(cluster, STRANGER, protocol)
     ann, _, own = honest.sign_in("ann", relay)
     audited, before = cluster.ctl("admin", "audit", "list"), sizes(cluster)
 
@@ -116,7 +121,7 @@ def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay,
     end = time.monotonic() + SECONDS
 
     def flood(number):
-        kinds, counts = attacks(Browser(cluster, STRANGER), *sessions[number], chats[number % CHATS]), collections.Counter()
+        kinds, counts = attacks(Browser(cluster, STRANGER, protocol), *sessions[number], chats[number % CHATS]), collections.Counter()
         while time.monotonic() < end:
             counts.update((name, attack()[0]) for name, attack in kinds.items() if not only or name in only)
         return counts
@@ -131,7 +136,7 @@ def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay,
     assert store + memory < 50 * MB
     assert cluster.ctl("admin", "audit", "list") == audited
 
-    honest = Browser(cluster, HONEST)
+    honest = Browser(cluster, HONEST, protocol)
     honest.call("Cases/Execute", ann, caseId=own, comment={"text": "Any news?"})
     honest.call("Visitors/Send", honest.chat()["token"], text="Anybody there?")
     assert honest.form("My lamp is dark")[0] == 303

@@ -5,6 +5,8 @@ import secrets
 import urllib.error
 import urllib.request
 
+import grpc
+import pytest
 from test_backup import backup, create, start
 
 from cluster import DESK, until
@@ -23,12 +25,19 @@ def call(cluster, method, token="", **fields):
             return error.code
 
 
-def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay):
+def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay, protocol):
     def admin(words, who="admin"):
         return cluster.ctl(who, *words.split())
 
     def chat(widget):
         return call(cluster, "Visitors/Begin", widget=widget, key=secrets.token_hex(16), text="Hello")["token"]
+
+    def internal(service, method, token="", **fields):
+        """Makes a call that has no JSON."""
+        with grpc.insecure_channel(cluster.address(1), [("grpc.enable_http_proxy", 0)]) as channel:
+            stub = getattr(protocol(f"v1.{service.lower()}_pb2_grpc"), f"{service}Stub")(channel)
+            request = getattr(protocol(f"v1.{service.lower()}_pb2"), f"{method}Request")(**fields)
+            return getattr(stub, method)(request, metadata=[("authorization", f"Bearer {token}")] * bool(token), timeout=30)
 
     def works(token):
         return call(cluster, "Directory/Me", token) != 401
@@ -45,13 +54,12 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay):
     before_rotation = create(cluster)
     admin("token rotate-key")
     kept, of_removed_widget = chat("shop"), chat("blog")
-    # A removed field, which older clients still send.
-    assert call(cluster, "Access/RequestLink", email="ann@example.com", forCustomer=True, browserSecret="x" * 32) == {}
+    internal("Access", "RequestLink", email="ann@example.com", for_customer=True)
     link = re.search(r"/my/signin#(\S+)", text(until("the link", lambda: relay.mails)[0][1]))[1]
-    session = call(cluster, "Access/OpenLink", secret=link)["token"]
+    session = internal("Access", "OpenLink", secret=link).token
     assert works(session) and not works(old_key)
     cut = create(cluster)
-    call(cluster, "Directory/SignOut", session)
+    internal("Directory", "SignOut", session)
     for words in ("agent remove rolf", "agent set mia --role agent --no-admin", "agent set eva --role supervisor --admin", "widget remove blog",
                   "agent add bo --role admin"):
         admin(words)
@@ -72,5 +80,6 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay):
         assert "rolf" not in staff and staff["mia"] == staff["eva"] == ("agent", False)
         assert not works(old_key)
     assert [works(token) for token in (kept, of_removed_widget, session)] == [True, False, False]
-    assert call(cluster, "Access/OpenLink", secret=link) == 401
+    with pytest.raises(grpc.RpcError, match="UNAUTHENTICATED"):
+        internal("Access", "OpenLink", secret=link)
     admin("agent restore rolf")
