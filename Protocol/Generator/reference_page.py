@@ -139,10 +139,16 @@ class Page:
         self.body += [heading(2, "types", "Types"), *(heading(3, f"type-{name}", name) + types[name] for name in sorted(types))]
         self.navigation.append(group("Types", [link(f"type-{name}", name) for name in sorted(types)]))
 
-    def text(self, *others):
-        further = "".join(f'<a href="{path}">{words}</a>' for path, words in others)
-        return "\n".join(['<nav id="contents" aria-label="Contents"><a class="home" href="/api">CaseCluster API</a>', *self.navigation, f"<hr>{further}</nav>",
-                          "<main>", *self.body, '</main><a class="up" href="#contents">Contents</a>'])
+    def text(self, *shortcuts):
+        links = "".join(f'<a href="{path}">{words}</a>' for path, words in shortcuts)
+        return "\n".join([f'<nav id="contents" aria-label="Contents"><a class="home" href="/api">CaseCluster API</a><p>{links}</p><hr>', *self.navigation,
+                          "</nav><main>", *self.body, '</main><a class="up" href="#contents">Contents</a>'])
+
+
+def index(services):
+    def row(service, methods):
+        return f"<dt><strong>{service}</strong></dt><dd>{' '.join(link(f'{service}/{method.name}', method.name) for method, _ in methods)}</dd>"
+    return f'<dl class="index">{"".join(row(SERVICES[name][0].name, calls(name)) for name in services)}</dl>'
 
 
 def for_integrators(services):
@@ -150,12 +156,14 @@ def for_integrators(services):
     for name in GUIDE:
         page.add_guide(name)
     page.navigation.append("<hr>")
-    page.body.append(heading(1, "reference", "Reference"))
+    page.body += [heading(1, "reference", "Reference"), index(services),
+                  '<p>Settings, nodes and backups have <a href="/api/cluster">a page of their own</a>.</p>']
     for name in services:
         page.add_service(name)
     page.linked.add("WebhookEvent")
     page.add_types()
-    return page.text(("/openapi.json", "OpenAPI file"), ("/api/cluster", "Cluster and backups"))
+    page.navigation.append('<hr><a href="/api/cluster">Cluster and backups</a>')
+    return page.text(("#reference", "All calls"), ("#webhooks", "Webhooks"), ("/openapi.json", "OpenAPI"))
 
 
 def for_operators(services):
@@ -164,4 +172,4 @@ def for_operators(services):
     for name in services:
         page.add_service(name)
     page.add_types()
-    return page.text(("/api/cluster/openapi.json", "OpenAPI file"))
+    return page.text(("/api/cluster/openapi.json", "OpenAPI"))
