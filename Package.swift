@@ -86,7 +86,7 @@ let cluster = [
 
 let cases = [
     library("Sources/Cases/CaseAPI", uses: ["Primitives"]),
-    library("Sources/Cases/CaseJSON", uses: ["CJansson"]),
+    library("Sources/Cases/CaseJSON", uses: ["CJansson", "CaseAPI", "Primitives"]),
     library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "Translations"]),
     library("Sources/Cases/CaseKnowledge", uses: ["Primitives"]),
     library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
@@ -202,8 +202,8 @@ let programs = [
     program(
         "Sources/Programs/casectl",
         uses: [
-            "CaseAPI", "CaseClient", "CaseKnowledge", "CaseLabels", "CommonMark", "Primitives",
-            "Translations", "ArgumentParser",
+            "CaseAPI", "CaseClient", "CaseJSON", "CaseKnowledge", "CaseLabels", "CommonMark",
+            "Primitives", "Translations", "ArgumentParser",
         ]
     ),
     program(
@@ -238,7 +238,7 @@ let moduleTests = [
     suite("Tests/Modules/Base/WordMatchTests", uses: ["TestSupport", "TestTraits", "WordMatch"]),
     suite(
         "Tests/Modules/Cases/CaseJSONTests",
-        uses: ["CaseJSON", "Primitives", "TestSupport", "TestTraits"],
+        uses: ["CaseAPI", "CaseJSON", "Primitives", "TestSupport", "TestTraits"],
         exclude: ["random_messages.py"]
     ),
     suite(

@@ -54,7 +54,7 @@ def kind_of(field):
     form = OPTIONS.JSONForm.Name(option(field, "json"))
     if field.type_name:
         return "enum" if field.type == PB.TYPE_ENUM else "map" if short(field.type_name) == "NamedValue" else "message"
-    if option(field, "client").startswith("Date") or option(field, "swift") == "Timestamp":
+    if form == "TIME" or option(field, "client").startswith("Date") or option(field, "swift") == "Timestamp":
         return "time"
     if option(field, "client").startswith("CaseID") or option(field, "swift") == "CaseID":
         return "case"

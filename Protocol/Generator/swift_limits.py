@@ -49,6 +49,8 @@ def checks(field, value):
         lines.append(f"try LimitCheck.size({value}{f'?{count} ?? 0' if field.shape == 'optional' else count}, {name}, max: {size})")
     elif field.client_type.startswith("Date"):
         lines.append(f"try LimitCheck.time({value}, {name})")
+    elif field.described.type_name == ".casecluster.v1.NamedValue":
+        lines.append(f"try LimitCheck.pairs({value}, {name}) {{ $0.name }}")
     elif isinstance(field.target, Message) and body(field.target):
         lines.append(f"try LimitCheck.message{'s' * is_list}({value}, {name})")
     return lines

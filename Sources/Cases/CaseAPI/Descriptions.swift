@@ -22,11 +22,3 @@ extension Case {
     /// The cases that were merged into this one, if their own `mergedInto` confirms it. Staff only.
     public var mergedFrom: [CaseID] { links.filter { $0.kind == .mergedFrom }.map(\.caseID) }
 }
-
-extension BackupStatus {
-    /// True if a drill (a test restore of the backup) has been requested or is running.
-    public var isDrilling: Bool {
-        drillRequestedAtMs > drill.startedAt.rawValue
-            || drill.startedAt > .zero && drill.finishedAt == .zero
-    }
-}

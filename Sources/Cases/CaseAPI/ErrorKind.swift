@@ -25,7 +25,6 @@ public enum ErrorKind: String, CaseIterable, Sendable {
     // Errors in a request field.
     case exists
     case invalid
-    case invalidRequest = "invalid-request"
     case missing
     case tooLarge = "too-large"
     case tooLong = "too-long"

@@ -1,5 +1,6 @@
 import CJansson
 import FoundationEssentials
+import Primitives
 
 extension MessageType {
     private typealias Value = UnsafeMutablePointer<json_t>
@@ -8,11 +9,14 @@ extension MessageType {
     private static let valuesMax = 65_536
     /// The deepest nesting, which bounds the parser's stack.
     private static let depthMax = 32
+    /// Above 2^53, JavaScript loses digits.
+    private static let numberMax: Int64 = 1 << 53
 
-    /// Returns the canonical bytes of a message in JSON.
-    /// - Throws: if the JSON is malformed, or a field is unknown, repeated or of the wrong type.
+    /// Returns the canonical bytes of a request in JSON, without its read-only fields.
+    /// - Throws: if the JSON is malformed, or a field is unknown, repeated, of the wrong type, or
+    ///   required and missing.
     package func bytes(fromJSON json: UnsafeRawBufferPointer) throws(TranscodingError) -> [UInt8] {
-        _ = try Self.lastKey(in: json[...])
+        _ = try Self.openLevels(after: json[...])
         var failure = json_error_t()
         let flags = Int(JSON_REJECT_DUPLICATES | JSON_ALLOW_NUL | JSON_DECODE_ANY)
         guard !json.isEmpty else { throw TranscodingError("is empty: send {} for no fields") }
@@ -20,20 +24,38 @@ extension MessageType {
             let words = withUnsafeBytes(of: failure.text) {
                 String(decoding: $0.prefix { $0 != 0 }, as: UTF8.self)
             }
-            throw TranscodingError(
+            var error = TranscodingError(
                 "is not valid JSON (line \(failure.line), column \(failure.column)): \(words)"
-            ).leaving(try Self.lastKey(in: json.prefix(max(0, Int(failure.position)) + 1)))
+            )
+            // The last byte is the wrong one, and may be a bracket or a comma.
+            let read = json.prefix(max(0, Int(failure.position) - 1))
+            for level in try Self.openLevels(after: read).reversed() {
+                if let index = level.index {
+                    error = error.leaving("[\(index)]")
+                } else if let key = level.key {
+                    error = error.leaving(String(decoding: json[key], as: UTF8.self))
+                }
+            }
+            throw error
         }
         defer { json_decref(root) }
         return try bytes(of: root)
     }
 
-    /// Checks the limits, which the parser lacks. Returns the last key, to name a syntax error's place.
-    private static func lastKey(
-        in json: Slice<UnsafeRawBufferPointer>
-    ) throws(TranscodingError) -> String {
-        var (values, depth, index, text, key) = (0, 0, 0, 0..<0, 0..<0)
+    /// A list with the index of its current item, or an object with its current key, if any.
+    private struct Level {
+        var index: Int?
+        var key: Range<Int>?
+    }
+
+    /// Checks the limits, which the parser lacks. The levels are the path to a syntax error.
+    private static func openLevels(
+        after json: Slice<UnsafeRawBufferPointer>
+    ) throws(TranscodingError) -> [Level] {
+        var (values, index) = (0, 0)
+        var levels: [Level] = []
         while index < json.count {
+            let last = levels.count - 1
             switch Unicode.Scalar(json[index]) {
             case "\"":
                 let start = index + 1
@@ -41,60 +63,92 @@ extension MessageType {
                 while index < json.count, json[index] != UInt8(ascii: "\"") {
                     index += json[index] == UInt8(ascii: "\\") ? 2 : 1
                 }
-                text = start..<min(index, json.count)
-            case ":": key = text
-            case ",": values += 1
-            case "{", "[": (values, depth) = (values + 1, depth + 1)
-            case "}", "]": depth -= 1
+                if last >= 0, levels[last].key == nil {
+                    levels[last].key = start..<min(index, json.count)
+                }
+            case ",":
+                values += 1
+                if last >= 0 { levels[last] = Level(index: levels[last].index.map { $0 + 1 }) }
+            case "{", "[":
+                values += 1
+                levels.append(Level(index: json[index] == UInt8(ascii: "[") ? 0 : nil))
+            case "}", "]": _ = levels.popLast()
             default: break
             }
             guard values <= valuesMax else {
                 throw TranscodingError("has more than \(valuesMax) values")
             }
-            guard depth <= depthMax else {
+            guard levels.count <= depthMax else {
                 throw TranscodingError("has more than \(depthMax) levels")
             }
             index += 1
         }
-        return String(decoding: json[key], as: UTF8.self)
+        return levels
     }
 
-    private func bytes(of object: Value) throws(TranscodingError) -> [UInt8] {
+    private static func members(
+        of object: Value
+    ) throws(TranscodingError) -> [(key: String, value: Value)] {
         guard object.pointee.type == JSON_OBJECT else {
             throw TranscodingError("must be an object")
         }
-        var given: [(field: APISchema.Field, key: String, value: Value)] = []
+        var members: [(key: String, value: Value)] = []
         var member = json_object_iter(object)
         while let value = json_object_iter_value(member) {
-            let key = String(cString: json_object_iter_key(member))
+            members.append((String(cString: json_object_iter_key(member)), value))
             member = json_object_iter_next(object, member)
-            guard let field = fields.byName[key] else {
-                if fields.reserved.contains(key) { continue }
-                let names = fields.byNumber.values.map(\.jsonName).sorted().joined(separator: ", ")
-                throw TranscodingError(
-                    "is unknown; the fields are: \(names.isEmpty ? "none" : names)"
-                ).leaving(key)
+        }
+        return members
+    }
+
+    private func bytes(of object: Value) throws(TranscodingError) -> [UInt8] {
+        let fields = self.fields
+        var given: [(field: APISchema.Field, value: Value)] = []
+        for (key, value) in try Self.members(of: object) {
+            guard let field = fields[key] else { throw unknown(key) }
+            if field.isReadOnly || Self.meansNotSet(value, as: field) { continue }
+            for other in given where field.oneof != nil && other.field.oneof == field.oneof {
+                throw TranscodingError("can't be given beside \(other.field.name)").leaving(key)
             }
-            guard value.pointee.type != JSON_NULL else { continue }
-            for other in given
-            where other.field.number == field.number
-                || field.oneof != nil && other.field.oneof == field.oneof
-            {
-                throw TranscodingError("can't be given beside \(other.key)").leaving(key)
-            }
-            given.append((field, key, value))
+            given.append((field, value))
         }
         var bytes: [UInt8] = []
-        for (field, key, value) in given.sorted(by: { $0.field.number < $1.field.number }) {
+        for (field, value) in given.sorted(by: { $0.field.number < $1.field.number }) {
             do {
-                if field.isRepeated {
+                if field.isList {
                     try Self.append(list: value, as: field, to: &bytes)
                 } else {
                     try Self.append(value, as: field, to: &bytes)
                 }
-            } catch { throw error.leaving(key) }
+            } catch { throw error.leaving(field.name) }
+        }
+        for field in fields.all where field.isRequired {
+            guard given.contains(where: { $0.field.number == field.number }) else {
+                throw TranscodingError.missing.leaving(field.name)
+            }
         }
         return bytes
+    }
+
+    /// A response has false for a oneof's boolean member that is not the one that is set.
+    private static func meansNotSet(_ value: Value, as field: APISchema.Field) -> Bool {
+        if case .bool = field.kind, field.oneof != nil, value.pointee.type == JSON_FALSE {
+            return true
+        }
+        return value.pointee.type == JSON_NULL && !field.isClearedByNull
+    }
+
+    private func unknown(_ key: String) -> TranscodingError {
+        func letters(_ name: String) -> [UInt8] {
+            let kept = name.utf8.filter { $0 != UInt8(ascii: "_") && $0 != UInt8(ascii: "-") }
+            return kept.map { $0 | 0x20 }
+        }
+        let (names, given) = (fields.all.filter { !$0.isReadOnly }.map(\.name), letters(key))
+        if let meant = fields.all.first(where: { letters($0.name) == given }) {
+            return TranscodingError("is unknown: write \(meant.name)").leaving(key)
+        }
+        let known = names.isEmpty ? "none" : names.sorted().joined(separator: ", ")
+        return TranscodingError("is unknown; the fields are: \(known)").leaving(key)
     }
 
     private static func append(
@@ -113,7 +167,7 @@ extension MessageType {
                 }
             } catch { throw error.leaving("[\(index)]") }
         }
-        if !packed.isEmpty { bytes.append(packed, as: field) }
+        if !packed.isEmpty { bytes.append(packed, number: field.number) }
     }
 
     private static func append(
@@ -121,17 +175,39 @@ extension MessageType {
         as field: APISchema.Field,
         to bytes: inout [UInt8]
     ) throws(TranscodingError) {
-        let keepsDefault = field.isOptional || field.isRepeated
+        let keepsDefault = field.isOptional || field.isList
+        func put(_ content: some Collection<UInt8>) {
+            if keepsDefault || !content.isEmpty { bytes.append(content, number: field.number) }
+        }
         switch field.kind {
-        case .message(let type): bytes.append(try type.bytes(of: value), as: field)
-        case .string:
+        case .message(let type): bytes.append(try type.bytes(of: value), number: field.number)
+        case .map:
+            for (name, item) in try members(of: value) {
+                guard let content = scalarText(item) else {
+                    throw TranscodingError("must be a string, a number, true, false or null")
+                        .leaving(name)
+                }
+                var pair: [UInt8] = []
+                if !name.isEmpty { pair.append(name.utf8, number: 1) }
+                if !content.isEmpty { pair.append(content, number: 2) }
+                bytes.append(pair, number: field.number)
+            }
+        case .string where value.pointee.type == JSON_NULL && field.isClearedByNull: put([UInt8]())
+        case .caseID where value.pointee.type == JSON_INTEGER:
+            put(String(json_integer_value(value)).utf8)
+        case .string, .caseID:
             guard let text = text(value) else { throw TranscodingError("must be a string") }
-            if keepsDefault || !text.isEmpty { bytes.append(text, as: field) }
+            put(text)
         case .bytes:
             guard let data = text(value).flatMap(base64) else {
                 throw TranscodingError("must be a string in base64")
             }
-            if keepsDefault || !data.isEmpty { bytes.append(data, as: field) }
+            put(data)
+        case .hex:
+            guard let digits = string(value), let data = Hex.decode(digits) else {
+                throw TranscodingError("must be a string of hexadecimal digits")
+            }
+            put(data)
         default:
             let number = try number(value, field.kind)
             guard keepsDefault || number != 0 else { return }
@@ -142,6 +218,23 @@ extension MessageType {
 
     private static func text(_ value: Value) -> UnsafeRawBufferPointer? {
         json_string_value(value).map { .init(start: $0, count: json_string_length(value)) }
+    }
+
+    private static func string(_ value: Value) -> String? {
+        text(value).map { String(decoding: $0, as: UTF8.self) }
+    }
+
+    /// The text that stands for a value of a map. Other systems keep numbers and booleans in theirs.
+    private static func scalarText(_ value: Value) -> [UInt8]? {
+        switch value.pointee.type {
+        case JSON_NULL: return []
+        case JSON_TRUE: return Array("true".utf8)
+        case JSON_FALSE: return Array("false".utf8)
+        case JSON_INTEGER, JSON_REAL:
+            let digits: String? = whole(value).map { String($0) }
+            return Array((digits ?? String(json_real_value(value))).utf8)
+        default: return text(value).map { Array($0) }
+        }
     }
 
     /// Reads both alphabets, with or without padding.
@@ -166,60 +259,45 @@ extension MessageType {
             }
             return value.pointee.type == JSON_TRUE ? 1 : 0
         case .enumeration(let values):
-            let found = values.first {
-                text(value)?.elementsEqual($0.name.utf8) ?? (whole(value) == Int128($0.number))
-            }
-            guard let found else {
-                let names = values.filter { $0.number != 0 }.map(\.name).joined(separator: ", ")
-                throw TranscodingError("must be one of \(names)")
+            let given = string(value)
+            guard let found = values.first(where: { $0.name == given }) else {
+                let names = values.map(\.name).joined(separator: ", ")
+                throw TranscodingError("must be one of: \(names)")
             }
             return found.number
-        case .int64: return try number(value, as: Int64.self)
-        case .uint32: return try number(value, as: UInt32.self)
-        default: return try number(value, as: UInt64.self)
-        }
-    }
-
-    private static func number<Number: FixedWidthInteger>(
-        _ value: Value,
-        as _: Number.Type
-    ) throws(TranscodingError) -> UInt64 {
-        guard let number = whole(value).flatMap({ Number(exactly: $0) }) else {
-            throw TranscodingError("must be a whole number from \(Number.min) to \(Number.max)")
-        }
-        return UInt64(truncatingIfNeeded: number)
-    }
-
-    private static func whole(_ value: Value) -> Int128? {
-        // Above 2^53, a number with a point or an exponent has lost digits.
-        func exact(_ real: Double) -> Int128? { abs(real) <= 0x1p53 ? Int128(exactly: real) : nil }
-        switch value.pointee.type {
-        case JSON_INTEGER: return Int128(json_integer_value(value))
-        case JSON_REAL: return exact(json_real_value(value))
-        default:
-            guard let bytes = text(value), bytes.allSatisfy("0123456789+-.eE".utf8.contains) else {
-                return nil
+        case .time:
+            guard let given = string(value), let time = Timestamp(rfc3339: given) else {
+                throw TranscodingError("must be a time from 1970 on, such as 2030-01-31T14:00:00Z")
             }
-            let digits = String(decoding: bytes, as: UTF8.self)
-            return Int128(digits) ?? Double(digits).flatMap(exact)
+            return UInt64(bitPattern: time.rawValue)
+        case .quoted:
+            guard let given = string(value), let number = UInt64(given) else {
+                throw TranscodingError("must be a string of digits")
+            }
+            return number
+        case .int64: return try number(value, in: -numberMax...numberMax)
+        case .uint32: return try number(value, in: 0...Int64(UInt32.max))
+        default: return try number(value, in: 0...numberMax)
         }
     }
-}
 
-extension [UInt8] {
-    fileprivate mutating func append(varint number: UInt64) {
-        var rest = number
-        while rest >= 0x80 {
-            append(UInt8(truncatingIfNeeded: rest) | 0x80)
-            rest >>= 7
+    private static func number(
+        _ value: Value,
+        in range: ClosedRange<Int64>
+    ) throws(TranscodingError) -> UInt64 {
+        guard let number = whole(value), range.contains(number) else {
+            throw TranscodingError(
+                "must be a whole number from \(range.lowerBound) to \(range.upperBound)"
+            )
         }
-        append(UInt8(rest))
+        return UInt64(bitPattern: number)
     }
 
-    /// Appends a length-delimited field.
-    mutating func append(_ content: some Collection<UInt8>, as field: APISchema.Field) {
-        append(varint: field.number << 3 | 2)
-        append(varint: UInt64(content.count))
-        append(contentsOf: content)
+    private static func whole(_ value: Value) -> Int64? {
+        switch value.pointee.type {
+        case JSON_INTEGER: Int64(json_integer_value(value))
+        case JSON_REAL: Int64(exactly: json_real_value(value))
+        default: nil
+        }
     }
 }

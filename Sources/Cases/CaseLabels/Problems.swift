@@ -2,8 +2,12 @@ import CaseAPI
 import Translations
 
 extension Problem {
-    /// The headline in English, for programs.
-    package var summary: String { headline(.english) }
+    /// The problem with its `summary`, which is not stored.
+    package var summarized: Problem {
+        var problem = self
+        problem.summary = headline(.english)
+        return problem
+    }
 
     /// A sentence without a full stop that says what is wrong. `reason`
     /// says why.

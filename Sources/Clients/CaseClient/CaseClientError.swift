@@ -17,14 +17,21 @@ public struct CaseClientError: Error, Sendable, Hashable, CustomStringConvertibl
     public var kind: ErrorKind? { ErrorKind(rawValue: kindName) }
     /// The kind as the protocol spells it, such as `wrong-status`. Empty if there is none.
     public var kindName: String
-    /// The protocol name of the field or action that the error refers to, or empty.
+    /// The path to the request's field that is at fault, such as `links[0].kind`, or empty.
     public var field: String
+    /// The last name in `field`, without an index. It is `value` for a custom field, whose name
+    /// could be taken for another field's.
+    package var fieldName: String {
+        let names = field.split(separator: ".")
+        guard !names.dropLast().contains("fields") else { return "value" }
+        return String(names.last?.prefix { $0 != "[" } ?? "")
+    }
     /// A human-readable message. It never contains case content.
     public var message: String
     /// The case's current version, for a `staleVersion` error.
     public var currentVersion: UInt64?
     /// The limit that `field` exceeds in the request: bytes for `tooLong`, items for `tooMany`, and
-    /// the last year of a time for `invalidRequest`.
+    /// the last year of a time for `invalid`.
     public var limit: Int?
     /// True if the command may have taken effect, or still may.
     public var outcomeUnknown: Bool

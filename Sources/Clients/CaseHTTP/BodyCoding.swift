@@ -1,4 +1,5 @@
 import CZlib
+import CaseAPI
 import CaseJSON
 import HTTPTypes
 import NIOCore
@@ -17,24 +18,36 @@ struct BodyCoding: Sendable {
 
     /// Refuses the media types that a form on another site can send.
     init(_ headers: HTTPFields) throws(ConnectError) {
-        let type = headers[.contentType]?.prefix { $0 != ";" && $0 != " " }.lowercased()
+        let type = Self.mediaType(in: headers)
         let encoding = headers[.contentEncoding]?.lowercased() ?? "identity"
         (isJSON, isGzipped) = (type == "application/json", encoding == "gzip")
         guard type == mediaType else {
             throw ConnectError(
                 .unsupportedMediaType,
                 .invalidArgument,
-                "Content-Type: must be application/json or application/proto"
+                .invalid,
+                field: "Content-Type",
+                "must be application/json or application/proto"
             )
         }
         guard isGzipped || encoding == "identity" else {
             throw ConnectError(
                 .unsupportedMediaType,
                 .unimplemented,
-                "Content-Encoding: must be gzip or identity",
+                .invalid,
+                field: "Content-Encoding",
+                "must be gzip or identity",
                 [.acceptEncoding: "gzip"]
             )
         }
+    }
+
+    static func isProto(_ headers: HTTPFields) -> Bool {
+        mediaType(in: headers) == "application/proto"
+    }
+
+    private static func mediaType(in headers: HTTPFields) -> String? {
+        headers[.contentType]?.prefix { $0 != ";" && $0 != " " }.lowercased()
     }
 
     /// JSON has up to six bytes for one of a text, and four for three of a file.
@@ -60,6 +73,7 @@ struct BodyCoding: Sendable {
                 throw ConnectError(
                     .contentTooLarge,
                     .resourceExhausted,
+                    .tooLarge,
                     "request: unpacks to too many times its size: send it without gzip"
                 )
             }
@@ -70,7 +84,7 @@ struct BodyCoding: Sendable {
         return bytes
     }
 
-    private static let notGzip = ConnectError(field: "request", "is not valid gzip")
+    private static let notGzip = ConnectError(field: "", "is not valid gzip")
 
     private static func gunzip(_ packed: [UInt8], size: Int) throws -> [UInt8] {
         // zlib keeps the stream's address, and 16 more window bits select the gzip header.

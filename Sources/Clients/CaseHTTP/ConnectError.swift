@@ -18,77 +18,96 @@ struct ConnectError: Error {
     private let code: RPCStatusCode
     private let message: String
     private var headers: HTTPFields
-    private var detail: ErrorDetail?
+    private var detail: ErrorDetail
+    /// True if the body has Connect's `details`, for clients that speak Protocol Buffers.
+    var hasDetails = false
 
     init(
         _ status: HTTPResponse.Status,
         _ code: RPCStatusCode,
+        _ kind: ErrorKind,
+        field: String = "",
         _ message: String,
         _ headers: HTTPFields = [:]
     ) {
-        (self.status, self.code, self.message, self.headers) = (status, code, message, headers)
+        (self.status, self.code, self.headers) = (status, code, headers)
+        self.message = field.isEmpty ? message : "\(field): \(message)"
+        detail = .with { ($0.kind, $0.field) = (kind.rawValue, field) }
     }
 
-    init(field: String, _ problem: String) {
-        self.init(.badRequest, .invalidArgument, "\(field): \(problem)")
-        detail = .with { ($0.kind, $0.field) = (ErrorKind.invalidRequest.rawValue, field) }
+    /// An empty `field` stands for the whole request.
+    init(field: String, _ problem: String, kind: ErrorKind = .invalid) {
+        let message = field.isEmpty ? "request: \(problem)" : problem
+        self.init(.badRequest, .invalidArgument, kind, field: field, message)
     }
 
-    init(_ error: any Error) {
+    /// - Parameter request: the call's request. A rule may name something else than one of its
+    ///   fields, such as a setting, and the error then has no field.
+    init(_ error: any Error, of request: MessageType? = nil) {
         switch error {
         case let error as ConnectError: self = error
         case let error as TranscodingError:
-            self.init(field: error.field.isEmpty ? "request" : error.field, error.problem)
+            self.init(
+                field: error.field,
+                error.problem,
+                kind: error.isMissing ? .missing : .invalid
+            )
         case let error as HTTPError where error.status == .badRequest:
-            self.init(field: "request", "is incomplete")
+            self.init(field: "", "is incomplete")
         case let error as HTTPError:
             self.init(
                 .tooManyRequests,
                 .resourceExhausted,
+                .tooManyCalls,
                 "too many large requests: try again in a while",
                 error.headers
             )
         default:
-            let failure = RPCStatus(outcomeOf: error)
-            let number = failure.code.rawValue
-            let status = Self.statuses.indices.contains(number) ? Self.statuses[number] : 500
-            self.init(.init(code: status), failure.code, failure.message)
-            // This process has just encoded the detail, and the error is complete without it.
-            detail = failure.metadata.bytes(ErrorDetail.trailer).flatMap {
-                try? ErrorDetail(response: $0)
-            }
-            if let wait = detail?.retryAfterMs, wait > 0 {
-                headers[.retryAfter] = "\((Int(wait) + 999) / 1_000)"
-            }
-            if code == .unauthenticated { headers[.wwwAuthenticate] = "Bearer" }
+            self.init(failure: RPCStatus(outcomeOf: error))
+            if request?.declares(detail.field) != true { detail.field = "" }
         }
+    }
+
+    private init(failure: RPCStatus) {
+        let number = failure.code.rawValue
+        status = .init(code: Self.statuses.indices.contains(number) ? Self.statuses[number] : 500)
+        (code, message, headers) = (failure.code, failure.message, [:])
+        // This process has just encoded the detail. The transport's own errors have none.
+        let sent = failure.metadata.bytes(ErrorDetail.trailer).flatMap {
+            try? ErrorDetail(response: $0)
+        }
+        detail = sent ?? .with { $0.kind = failure.code.connectName.replacing("_", with: "-") }
+        if detail.retryAfterMs > 0 {
+            headers[.retryAfter] = "\((Int(detail.retryAfterMs) + 999) / 1_000)"
+        }
+        if code == .unauthenticated { headers[.wwwAuthenticate] = "Bearer" }
     }
 
     static func tooLarge(_ bytesMax: Int) -> ConnectError {
         ConnectError(
             .contentTooLarge,
             .resourceExhausted,
+            .tooLarge,
             "request: is too large: this call takes \(bytesMax) bytes"
         )
     }
 
     var response: Response {
-        let name = code == .cancelled ? "canceled" : code.description.lowercased()
-        var json = Array(#"{"code":"\#(name)","message":"#.utf8)
-        json.append(jsonString: message.utf8)
-        if let bytes = detail?.encodedBytes {
-            let value = Data(bytes).base64EncodedString().prefix { $0 != "=" }
-            json +=
-                #","details":[{"type":"casecluster.v1.ErrorDetail","value":"\#(value)","debug":"#
-                .utf8
-            json += APISchema.shared["ErrorDetail"].json(of: bytes) + "}]".utf8
+        var json: JSONValue = [
+            "code": code.connectName, "message": message, "kind": detail.kind,
+            "field": JSONValue.optional(detail.field),
+        ]
+        if hasDetails {
+            let value = String(Data(detail.encodedBytes).base64EncodedString().prefix { $0 != "=" })
+            let item: JSONValue = ["type": "casecluster.v1.ErrorDetail", "value": value]
+            json = json + ["details": JSONValue.array([item])]
         }
         var headers = headers
         (headers[.contentType], headers[.xContentTypeOptions]) = ("application/json", "nosniff")
         return Response(
             status: status,
             headers: headers,
-            body: .init(byteBuffer: ByteBuffer(bytes: json + "}".utf8))
+            body: .init(byteBuffer: ByteBuffer(bytes: json.bytes))
         )
     }
 }

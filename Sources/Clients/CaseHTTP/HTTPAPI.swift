@@ -30,7 +30,10 @@ package struct HTTPAPI: Sendable {
                     do {
                         return try await respond(to: request)
                     } catch {
-                        return ConnectError(error).response
+                        let method = APISchema.shared.methods[request.uri.path]
+                        var failure = ConnectError(error, of: method?.request)
+                        failure.hasDetails = BodyCoding.isProto(request.headers)
+                        return failure.response
                     }
                 }
             }
@@ -53,20 +56,23 @@ package struct HTTPAPI: Sendable {
 
     private func respond(to request: Request) async throws -> Response {
         let path = request.uri.path
-        guard let method = APISchema.shared.methods[path], let connection = HTTP1Connection.current
+        guard let method = APISchema.shared.methods[path], let connection = HTTP1Connection.current,
+            !method.isInternal || BodyCoding.isProto(request.headers)
         else {
-            throw ConnectError(.notFound, .unimplemented, "there is no such call: /api lists them")
+            let message = "there is no such call: /api lists them"
+            throw ConnectError(.notFound, .unimplemented, .notFound, message)
         }
         guard request.method == .post else {
             throw ConnectError(
                 .methodNotAllowed,
                 .unimplemented,
+                .invalid,
                 "every call is a POST",
                 [.allow: "POST"]
             )
         }
         guard request.uri.query?.isEmpty ?? true else {
-            throw ConnectError(field: "query", "is not read: send the fields in the body")
+            throw ConnectError(field: "", "has a query string: send the fields in the body")
         }
         let coding = try BodyCoding(request.headers)
         // The node sees no other header, so a cookie proves nothing.
@@ -91,7 +97,7 @@ package struct HTTPAPI: Sendable {
         }
         let body = try await connection.responseBody(about: answer.count) {
             try await Self.convert(answer.count, on: pool) {
-                ByteBuffer(bytes: coding.isJSON ? method.response.json(of: answer) : answer)
+                ByteBuffer(bytes: coding.isJSON ? method.response.json(of: answer).bytes : answer)
             }
         }
         return Response(status: .ok, headers: [.contentType: coding.mediaType], body: body)

@@ -85,3 +85,8 @@ package struct RPCStatus: Error, Equatable, Sendable, CustomStringConvertible {
 
     package var description: String { message.isEmpty ? "\(code)" : "\(code): \(message)" }
 }
+
+extension RPCStatusCode {
+    /// The name in the Connect protocol and in JSON, such as `invalid_argument`.
+    package var connectName: String { self == .cancelled ? "canceled" : description.lowercased() }
+}

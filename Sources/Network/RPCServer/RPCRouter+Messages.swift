@@ -8,6 +8,7 @@ package struct MessageReply<Response: CallMessage>: Sendable {
     package let call: UnaryCall
     /// Takes the outcome in place of the client, if this call is a part of another.
     fileprivate var receiver: (@Sendable (Result<Response, RPCStatus>) -> Void)?
+    fileprivate var explanation: RPCRouter.Explanation?
 
     package var context: RPCContext { call.context }
 
@@ -18,7 +19,7 @@ package struct MessageReply<Response: CallMessage>: Sendable {
 
     package func fail(_ status: RPCStatus) {
         if let receiver { return receiver(.failure(status)) }
-        call.fail(status)
+        call.fail(explanation?(status, call) ?? status)
     }
 
     /// Runs another method's handler as a part of this call, with the same caller and deadline.
@@ -27,7 +28,7 @@ package struct MessageReply<Response: CallMessage>: Sendable {
         _ request: Request
     ) async throws -> Part {
         try await withCheckedThrowingContinuation { waiter in
-            handler(request, MessageReply<Part>(call: call) { waiter.resume(with: $0) })
+            handler(request, MessageReply<Part>(call: call, receiver: { waiter.resume(with: $0) }))
         }
     }
 }
@@ -75,6 +76,9 @@ extension RPCRouter {
     /// Makes the status for a request that can't be decoded, or that exceeds a limit.
     package typealias Refusal = @Sendable (RequestFault) -> RPCStatus
 
+    /// Rewrites the failure of a unary protobuf method's handler, in the light of its request.
+    package typealias Explanation = @Sendable (RPCStatus, UnaryCall) -> RPCStatus
+
     /// INVALID_ARGUMENT, without details in a trailer.
     package static let plainRefusal: Refusal = {
         RPCStatus(.invalidArgument, "\($0.field): \($0.problem)")
@@ -108,7 +112,7 @@ extension RPCRouter {
         _ response: Response.Type,
         calling handler: @escaping @Sendable (Request, MessageReply<Response>) -> Void
     ) {
-        let answer: @Sendable (UnaryCall) -> Void = { [refusal, resolver] call in
+        let answer: @Sendable (UnaryCall) -> Void = { [refusal, explanation, resolver] call in
             var request: Request
             do throws(RPCStatus) {
                 request = try Request(request: call.message, refusal: refusal)
@@ -116,13 +120,13 @@ extension RPCRouter {
                 return call.fail(error)
             }
             guard let resolver, resolver.hasAliases(in: &request) else {
-                return handler(request, MessageReply(call: call))
+                return handler(request, MessageReply(call: call, explanation: explanation))
             }
             let given = request
             Task {
                 do {
                     let resolved = try await resolver.resolving(given, for: call.context)
-                    handler(resolved, MessageReply(call: call))
+                    handler(resolved, MessageReply(call: call, explanation: explanation))
                 } catch {
                     call.fail(RPCStatus(outcomeOf: error))
                 }

@@ -44,10 +44,13 @@ package struct RPCRouter: Sendable {
     /// Rewrites the requests of the unary protobuf methods that are registered from now on.
     package var resolver: (any RequestResolver)?
 
-    /// Creates an empty router, which returns UNIMPLEMENTED for every path.
     let refusal: Refusal
+    let explanation: Explanation?
 
-    package init(refusal: @escaping Refusal = plainRefusal) { self.refusal = refusal }
+    /// Creates an empty router, which returns UNIMPLEMENTED for every path.
+    package init(refusal: @escaping Refusal = plainRefusal, explanation: Explanation? = nil) {
+        (self.refusal, self.explanation) = (refusal, explanation)
+    }
 
     /// Registers a unary method. `handler` runs on the connection's event loop and must not block.
     /// It may complete the call later, from any thread.

@@ -1,4 +1,6 @@
 import ArgumentParser
+// Nearly every command prints JSON.
+@_exported import CaseJSON
 import Glibc
 import Primitives
 

@@ -190,7 +190,10 @@ package final class Node: Service, Sendable {
         )
         let coordinator = coordinator
         network?.routes.forward(to: coordinator)
-        var router = RPCRouter(refusal: { RPCStatus(WireError($0)) })
+        var router = RPCRouter(
+            refusal: { RPCStatus(WireError($0)) },
+            explanation: { $0.withFieldPath(in: $1) }
+        )
         features = Features(
             context,
             router: &router,

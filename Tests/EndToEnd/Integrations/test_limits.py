@@ -50,7 +50,11 @@ def probes(message, options, prefix="", reach=lambda request: request):
             assert size, f"{field.full_name} has no limit"
             yield Probe(name, "too-long", size, lambda request, beyond: put(request, value(field, size + beyond)))
         elif declared[options.client].startswith("Date"):
-            yield Probe(name, "invalid-request", 2199, lambda request, beyond: put(request, YEAR_2200 - 1 + beyond))
+            yield Probe(name, "invalid", 2199, lambda request, beyond: put(request, YEAR_2200 - 1 + beyond))
+        elif field.message_type and field.message_type.name == "NamedValue":
+            name, limits = prefix + field.name, [f.GetOptions().Extensions[options.max_size] for f in field.message_type.fields]
+            yield Probe(name, "too-long", limits[0], lambda request, beyond: held(request).add(name="a" * (limits[0] + beyond)))
+            yield Probe(name + ".a", "too-long", limits[1], lambda request, beyond: held(request).add(name="a", value="a" * (limits[1] + beyond)))
         elif field.message_type:
             yield from probes(field.message_type, options, name + ".", (lambda request: held(request).add()) if field.is_repeated else held)
 

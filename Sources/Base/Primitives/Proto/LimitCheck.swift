@@ -1,5 +1,5 @@
 /// The reason why a request is refused before its handler sees it. It never holds a value of the
-/// request.
+/// request, only keys.
 public struct RequestFault: Error, Equatable, Sendable {
     /// A limit that a field exceeds.
     public enum Limit: Equatable, Sendable {
@@ -74,5 +74,22 @@ package enum LimitCheck {
         _ field: String
     ) throws(RequestFault) {
         for position in list.indices { try message(list[position], "\(field)[\(position)]") }
+    }
+
+    /// Checks a list that JSON has as an object, in which an item has a name and no position.
+    package static func pairs<Pair: ProtoMessage>(
+        _ list: [Pair],
+        _ field: String,
+        name: (Pair) -> String
+    ) throws(RequestFault) {
+        for pair in list {
+            do throws(RequestFault) {
+                try pair.checkLimits()
+            } catch {
+                var fault = error
+                fault.field = error.field == "name" ? field : "\(field).\(name(pair))"
+                throw fault
+            }
+        }
     }
 }

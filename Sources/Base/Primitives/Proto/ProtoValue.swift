@@ -83,9 +83,12 @@ extension ProtoEnumeration {
         self = value
     }
 
-    /// Parses a label. Returns nil if it is unknown.
+    /// Parses a label, also as JSON spells it: `ai_agent`. Returns nil if it is unknown.
     public init?(label: String) {
-        guard let found = Self.allCases.first(where: { $0.label == label }) else { return nil }
+        let hyphenated = String(label.map { $0 == "_" ? "-" : $0 })
+        guard
+            let found = Self.allCases.first(where: { $0.label == label || $0.label == hyphenated })
+        else { return nil }
         self = found
     }
 }

@@ -214,13 +214,13 @@ extension CreateRequest {
         try LimitCheck.size(self.title.utf8.count, "title", max: 1024)
         try LimitCheck.message(self.requester, "requester")
         try LimitCheck.items(self.channelInfo.count, "channel_info", max: 64)
-        try LimitCheck.messages(self.channelInfo, "channel_info")
+        try LimitCheck.pairs(self.channelInfo, "channel_info") { $0.name }
         try LimitCheck.size(self.message.utf8.count, "message", max: 262144)
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
         try LimitCheck.items(self.tags.count, "tags", max: 64)
         try LimitCheck.sizes(self.tags, "tags", max: 320) { $0.utf8.count }
         try LimitCheck.items(self.fields.count, "fields", max: 64)
-        try LimitCheck.messages(self.fields, "fields")
+        try LimitCheck.pairs(self.fields, "fields") { $0.name }
         try LimitCheck.items(self.links.count, "links", max: 256)
         try LimitCheck.messages(self.links, "links")
         try LimitCheck.items(self.files.count, "files", max: 20)
@@ -608,7 +608,7 @@ extension PreviewEmailRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
         try LimitCheck.items(self.settings.count, "settings", max: 64)
-        try LimitCheck.messages(self.settings, "settings")
+        try LimitCheck.pairs(self.settings, "settings") { $0.name }
         try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
         try LimitCheck.size(self.acknowledgementText?.utf8.count ?? 0, "acknowledgement_text", max: 4096)
     }
@@ -655,6 +655,7 @@ extension Problem {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.subject.utf8.count, "subject", max: 1024)
         try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+        try LimitCheck.size(self.summary.utf8.count, "summary", max: 262144)
     }
 }
 
@@ -1002,9 +1003,9 @@ extension SetSettingsRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.items(self.settings.count, "settings", max: 64)
-        try LimitCheck.messages(self.settings, "settings")
+        try LimitCheck.pairs(self.settings, "settings") { $0.name }
         try LimitCheck.items(self.expected.count, "expected", max: 64)
-        try LimitCheck.messages(self.expected, "expected")
+        try LimitCheck.pairs(self.expected, "expected") { $0.name }
     }
 }
 
@@ -1137,7 +1138,7 @@ extension Trigger {
         try LimitCheck.items(self.tags.count, "tags", max: 10)
         try LimitCheck.sizes(self.tags, "tags", max: 256) { $0.utf8.count }
         try LimitCheck.items(self.fields.count, "fields", max: 10)
-        try LimitCheck.messages(self.fields, "fields")
+        try LimitCheck.pairs(self.fields, "fields") { $0.name }
         try LimitCheck.size(self.acknowledgement.utf8.count, "acknowledgement", max: 320)
     }
 }
@@ -1156,7 +1157,7 @@ extension UpdateAction {
         try LimitCheck.size(self.requesterAddress?.utf8.count ?? 0, "requester_address", max: 320)
         try LimitCheck.size(self.requesterPhone?.utf8.count ?? 0, "requester_phone", max: 320)
         try LimitCheck.items(self.fields.count, "fields", max: 64)
-        try LimitCheck.messages(self.fields, "fields")
+        try LimitCheck.pairs(self.fields, "fields") { $0.name }
     }
 }
 

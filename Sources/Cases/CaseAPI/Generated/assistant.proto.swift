@@ -289,13 +289,19 @@ public struct ModelText: Hashable, Sendable, CallMessage {
     public var parts: [TextPart] = []
     /// For a draft: the articles that the model was given.
     public var sources: [DraftSource] = []
-    /// For a summary: the proposed next step. Empty if the model named none.
-    public var nextStep: [TextPart] = []
+    /// `next_step` in pieces, like `parts`.
+    public var nextStepParts: [TextPart] = []
+    /// For a summary: the proposed next step. Null if the model named none.
+    public var nextStep: String = ""
+    /// The numbers, links and other facts of `text` and `next_step` that are in no source.
+    public var unsupported: [String] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(4, self.nextStep)
+        writer.repeated(401, self.unsupported)
+        writer.plain(400, self.nextStep)
+        writer.repeated(4, self.nextStepParts)
         writer.repeated(3, self.sources)
         writer.repeated(2, self.parts)
         writer.plain(1, self.text)
@@ -305,10 +311,12 @@ public struct ModelText: Hashable, Sendable, CallMessage {
         self.text = try reader.plain(1)
         self.parts = try reader.repeated(2)
         self.sources = try reader.repeated(3)
-        self.nextStep = try reader.repeated(4)
+        self.nextStepParts = try reader.repeated(4)
+        self.nextStep = try reader.plain(400)
+        self.unsupported = try reader.repeated(401)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "parts", 3: "sources", 4: "next_step"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "parts", 3: "sources", 4: "next_step_parts", 400: "next_step", 401: "unsupported"] }
 }
 
 /// A piece of a language model's text.

@@ -80,7 +80,7 @@ public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
     public var key: String = ""
     /// How far back a restore can reach, in milliseconds. 0 keeps the current value, or selects 30
     /// days for a new backup.
-    public var keep: Int64 = 0
+    public var keepMs: Int64 = 0
     /// Whether to encrypt a backup without `key`, with a key that the cluster makes and puts into the
     /// rescue file. By default the present backup stays as it is, and a new one is encrypted if it is in S3.
     public var encrypt: Bool?
@@ -92,7 +92,7 @@ public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(6, self.sessionToken)
         writer.optional(5, self.encrypt)
-        writer.plain(4, self.keep)
+        writer.plain(4, self.keepMs)
         writer.plain(3, self.key)
         writer.plain(2, self.secret)
         writer.unlessEmpty(1, self.target)
@@ -102,12 +102,12 @@ public struct CreateBackupRequest: Hashable, Sendable, CallMessage {
         if let value: BackupTarget = try reader.optional(1) { self.target = value }
         self.secret = try reader.plain(2)
         self.key = try reader.plain(3)
-        self.keep = try reader.plain(4)
+        self.keepMs = try reader.plain(4)
         self.encrypt = try reader.optional(5)
         self.sessionToken = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "secret", 3: "key", 4: "keep", 5: "encrypt", 6: "session_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "secret", 3: "key", 4: "keep_ms", 5: "encrypt", 6: "session_token"] }
 }
 
 public struct RescueFileRequest: Hashable, Sendable, CallMessage {
@@ -241,7 +241,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var target: BackupTarget?
         internal var encrypted: Bool = false
-        internal var keep: Int64 = 0
+        internal var keepMs: Int64 = 0
         internal var requestedAtMs: Int64 = 0
         internal var groups: UInt32 = 0
         internal var groupsCopied: UInt32 = 0
@@ -255,10 +255,12 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var gapUntilMs: Int64 = 0
         internal var damagedBeforeMs: Int64 = 0
         internal var lostFiles: [String] = []
+        internal var drillRunning: Bool = false
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(400, self.drillRunning)
             writer.repeated(20, self.lostFiles)
             writer.plain(15, self.damagedBeforeMs)
             writer.plain(14, self.gapUntilMs)
@@ -272,7 +274,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(6, self.groupsCopied)
             writer.plain(5, self.groups)
             writer.plain(4, self.requestedAtMs)
-            writer.plain(3, self.keep)
+            writer.plain(3, self.keepMs)
             writer.plain(2, self.encrypted)
             writer.optional(1, self.target)
         }
@@ -280,7 +282,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.target = try reader.optional(1)
             self.encrypted = try reader.plain(2)
-            self.keep = try reader.plain(3)
+            self.keepMs = try reader.plain(3)
             self.requestedAtMs = try reader.plain(4)
             self.groups = try reader.plain(5)
             self.groupsCopied = try reader.plain(6)
@@ -294,6 +296,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
             self.gapUntilMs = try reader.plain(14)
             self.damagedBeforeMs = try reader.plain(15)
             self.lostFiles = try reader.repeated(20)
+            self.drillRunning = try reader.plain(400)
         }
     }
 
@@ -309,9 +312,9 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.encrypted }
     }
     /// How far back a restore can reach, in milliseconds.
-    public var keep: Int64 {
-        get { box.value.keep }
-        _modify { Box.makeUnique(&box); yield &box.value.keep }
+    public var keepMs: Int64 {
+        get { box.value.keepMs }
+        _modify { Box.makeUnique(&box); yield &box.value.keepMs }
     }
     /// The time of the last `Create` call.
     package var requestedAtMs: Int64 {
@@ -377,6 +380,11 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.lostFiles }
         _modify { Box.makeUnique(&box); yield &box.value.lostFiles }
     }
+    /// True if a drill has been requested or is running.
+    public var drillRunning: Bool {
+        get { box.value.drillRunning }
+        _modify { Box.makeUnique(&box); yield &box.value.drillRunning }
+    }
 
     public init(
     ) {
@@ -389,7 +397,7 @@ public struct BackupStatus: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before", 20: "lost_files"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "target", 2: "encrypted", 3: "keep_ms", 4: "requested_at", 5: "groups", 6: "groups_copied", 7: "restorable_from", 8: "restorable_until", 9: "problems", 10: "drill_requested_at", 11: "drill", 12: "verified_at", 13: "gap_from", 14: "gap_until", 15: "damaged_before", 20: "lost_files", 400: "drill_running"] }
 }
 
 public struct OpenRequest: Hashable, Sendable, CallMessage {

@@ -202,10 +202,13 @@ public struct ClockJump: Hashable, Sendable, CallMessage {
     public var aheadMs: Int64 = 0
     /// An admin has said that the clock is wrong.
     public var refused: Bool = false
+    /// The time that the machine's clock shows.
+    package var machineTimeMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.machineTimeMs)
         writer.plain(3, self.refused)
         writer.plain(2, self.aheadMs)
         writer.plain(1, self.timeMs)
@@ -215,9 +218,10 @@ public struct ClockJump: Hashable, Sendable, CallMessage {
         self.timeMs = try reader.plain(1)
         self.aheadMs = try reader.plain(2)
         self.refused = try reader.plain(3)
+        self.machineTimeMs = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "time", 2: "ahead_ms", 3: "refused"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "time", 2: "ahead_ms", 3: "refused", 4: "machine_time"] }
 }
 
 /// An admin's decision about a clock jump.

@@ -709,10 +709,13 @@ public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
     public var head: [UInt8] = []
     /// The number of the first change that fails verification, or 0 if all are valid.
     public var broken: UInt64 = 0
+    /// True if the chain holds.
+    public var valid: Bool = false
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(400, self.valid)
         writer.plain(3, self.broken)
         writer.plain(2, self.head)
         writer.plain(1, self.count)
@@ -722,9 +725,10 @@ public struct VerifyChangesResponse: Hashable, Sendable, CallMessage {
         self.count = try reader.plain(1)
         self.head = try reader.plain(2)
         self.broken = try reader.plain(3)
+        self.valid = try reader.plain(400)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count", 2: "head", 3: "broken"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "count", 2: "head", 3: "broken", 400: "valid"] }
 }
 
 /// Identifies the entry to restore.

@@ -2481,7 +2481,7 @@ public struct ErrorDetail: Hashable, Sendable, CallMessage {
     /// The suggested delay before a retry, in milliseconds. 0 if there is no suggestion.
     public var retryAfterMs: UInt32 = 0
     /// The limit that `field` exceeds in the request: bytes if `kind` is too-long, items if it is
-    /// too-many, and the last year of a time if it is invalid-request. 0 for other errors.
+    /// too-many, and the last year of a time if it is invalid. 0 for other errors.
     public var limit: UInt32 = 0
 
     public init() {}

@@ -62,20 +62,25 @@ public struct Problem: Hashable, Sendable, ProtoMessage {
     public var node: UInt64
     /// The cause, in the words of the server that failed if there are any. At most 400 bytes.
     public var reason: String
+    /// A sentence in English that says what is wrong. `reason` says why.
+    public var summary: String
 
     public init(
         kind: ProblemKind? = nil,
         subject: String = "",
         node: UInt64 = 0,
-        reason: String = ""
+        reason: String = "",
+        summary: String = ""
     ) {
         self.kind = kind
         self.subject = subject
         self.node = node
         self.reason = reason
+        self.summary = summary
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(400, self.summary)
         writer.plain(4, self.reason)
         writer.plain(3, self.node)
         writer.plain(2, self.subject)
@@ -87,6 +92,7 @@ public struct Problem: Hashable, Sendable, ProtoMessage {
         self.subject = try reader.plain(2)
         self.node = try reader.plain(3)
         self.reason = try reader.plain(4)
+        self.summary = try reader.plain(400)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
@@ -94,8 +100,9 @@ public struct Problem: Hashable, Sendable, ProtoMessage {
         guard left.subject.hasSameBytes(as: right.subject) else { return false }
         guard left.node == right.node else { return false }
         guard left.reason.hasSameBytes(as: right.reason) else { return false }
+        guard left.summary.hasSameBytes(as: right.summary) else { return false }
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "subject", 3: "node", 4: "reason"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "kind", 2: "subject", 3: "node", 4: "reason", 400: "summary"] }
 }

@@ -131,16 +131,22 @@ public struct Passage: Hashable, Sendable, CallMessage {
     public var author: String = ""
     /// True if the customer can't read the entry.
     public var staffOnly: Bool = false
-    /// The excerpt, with "…" where it was cut.
-    public var text: [TextRun] = []
+    /// `text` in pieces, so that the matches can be highlighted.
+    public var parts: [TextRun] = []
     /// True if staff wrote the entry for staff. An email from outside is no note, even if `staff_only`.
     public var isNote: Bool = false
+    /// The excerpt, with "…" where it was cut.
+    public var text: String = ""
+    /// The words of `text` that match the query.
+    public var matches: [String] = []
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(401, self.matches)
+        writer.plain(400, self.text)
         writer.plain(5, self.isNote)
-        writer.repeated(4, self.text)
+        writer.repeated(4, self.parts)
         writer.plain(3, self.staffOnly)
         writer.plain(2, self.author)
         writer.plain(1, self.entry)
@@ -150,11 +156,13 @@ public struct Passage: Hashable, Sendable, CallMessage {
         self.entry = try reader.plain(1)
         self.author = try reader.plain(2)
         self.staffOnly = try reader.plain(3)
-        self.text = try reader.repeated(4)
+        self.parts = try reader.repeated(4)
         self.isNote = try reader.plain(5)
+        self.text = try reader.plain(400)
+        self.matches = try reader.repeated(401)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "staff_only", 4: "text", 5: "is_note"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "author", 3: "staff_only", 4: "parts", 5: "is_note", 400: "text", 401: "matches"] }
 }
 
 /// A piece of a text. The pieces, joined, give the text.

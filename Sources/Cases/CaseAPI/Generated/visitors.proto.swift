@@ -308,7 +308,7 @@ public struct BeginRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     }
     /// A JWT from the site for a signed-in user: HS256 with the widget's signing key, and the claims
     /// `sub`, `email`, `name` and `exp`. It replaces `name` and `address`, and the case is that
-    /// customer's. A JWT that does not verify is refused as `invalid-request`, field `identity`.
+    /// customer's. A JWT that does not verify is refused as `invalid`, field `identity`.
     public var identity: String {
         get { box.value.identity }
         _modify { Box.makeUnique(&box); yield &box.value.identity }

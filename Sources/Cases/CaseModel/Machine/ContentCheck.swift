@@ -19,7 +19,7 @@ enum ContentCheck {
         let lists = [("copy_to", copies.added), ("without", copies.removed), ("bcc", copies.blind)]
         for (field, addresses) in lists {
             if let bad = addresses.firstIndex(where: { ContactURI.mail($0) == nil }) {
-                throw .invalid(field: field, reason: "item \(bad + 1) is not an email address")
+                throw .invalid(field: "\(field)[\(bad)]", reason: "is not an email address")
             }
         }
     }
@@ -129,10 +129,13 @@ enum ContentCheck {
         try queue(new.queue)
         try count(new.alsoFor.count, "alsoFor", CaseLimits.alsoForMax)
         for queue in new.alsoFor { try self.queue(queue) }
-        try pairs(new.channelInfo, "channelInfo")
+        try pairs(new.channelInfo, "channel_info")
         try pairs(new.fields, "fields")
         try count(new.tags.count, "tags", CaseLimits.tagsMax)
-        for tag in new.tags { try name(tag, "tags") }
+        for (position, tag) in new.tags.enumerated() where tag.isBlank {
+            throw .missing(field: "tags[\(position)]")
+        }
+        for tag in new.tags { try size(tag, "tags", CaseLimits.nameBytesMax) }
         try count(new.links.count, "links", CaseLimits.linksMax)
         guard new.links.allSatisfy({ $0.kind != .followedUpBy }) else {
             throw .invalid(field: "links", reason: "nothing follows a case that is new")
@@ -180,7 +183,7 @@ enum ContentCheck {
         guard let caller = report.caller else { return }
         try requester(caller.requester)
         try queue(caller.queue)
-        try pairs(caller.channelInfo, "channelInfo")
+        try pairs(caller.channelInfo, "channel_info")
         for title in [caller.titles.plain, caller.titles.callBack] {
             try size(title, FieldName.title, CaseLimits.titleBytesMax)
         }

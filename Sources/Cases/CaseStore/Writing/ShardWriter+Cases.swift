@@ -315,10 +315,10 @@ extension ShardWriter {
         _ contentHash: SHA256Digest,
         _ index: LogIndex
     ) throws(StoreError) -> ShardResult {
-        guard !key.isEmpty else { return .refused(.missing(field: "key")) }
+        guard !key.isEmpty else { return .refused(.missing(field: "idempotency_key")) }
         guard key.utf8.count <= StoreLimits.claimKeyBytesMax else {
             let limit = UInt32(StoreLimits.claimKeyBytesMax)
-            return .refused(.tooLong(field: "key", limit: limit))
+            return .refused(.tooLong(field: "idempotency_key", limit: limit))
         }
         let digest = Claim.digest(key: key, channel: channel)
         if let (_, claim) = try claims.find(digest) {

@@ -17,7 +17,7 @@ struct ChatRefusal: Encodable {
 
     init(_ cause: CaseClientError, _ t: Language) {
         let isAddress = cause.field.hasSuffix("address")
-        field = isAddress ? "address" : cause.field
+        field = isAddress ? "address" : cause.fieldName
         error =
             switch cause.kind {
             case .visitorLimit where cause.field == "visitor-lines":

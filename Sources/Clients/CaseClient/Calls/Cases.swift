@@ -124,7 +124,7 @@ extension CaseID {
         } catch {
             throw CaseClientError(
                 code: .invalidArgument,
-                kind: ErrorKind.invalidRequest.rawValue,
+                kind: ErrorKind.invalid.rawValue,
                 field: "case_id",
                 message: "'\(text.prefix(40))' is not a case id: \(error)"
             )

@@ -100,7 +100,7 @@ extension CaseClient.Customers {
         guard !found.id.hasPrefix("unverified:") else {
             throw CaseClientError(
                 code: .invalidArgument,
-                kind: ErrorKind.invalidRequest.rawValue,
+                kind: ErrorKind.invalid.rawValue,
                 field: "customer",
                 message: "customer: has no verified address or number, and may be several people"
             )

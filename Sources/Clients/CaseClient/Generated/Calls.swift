@@ -257,7 +257,7 @@ extension CaseClient {
         }
 
         /// Replaces or removes the company's logo. Requires an admin. A file of another type is refused as
-        /// `invalid-request`, field `content`.
+        /// `invalid`, field `content`.
         /// - Parameters:
         ///   - content: A PNG, JPEG, GIF or WebP file of at most 256 KiB. Empty removes the logo.
         ///   - options: The idempotency key, deadline and token of this call.

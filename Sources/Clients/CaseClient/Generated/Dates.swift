@@ -477,6 +477,12 @@ extension ClockJump {
         get { Date(milliseconds: timeMs) }
         set { timeMs = newValue.milliseconds }
     }
+
+    /// The time that the machine's clock shows.
+    public var machineTime: Date {
+        get { Date(milliseconds: machineTimeMs) }
+        set { machineTimeMs = newValue.milliseconds }
+    }
 }
 
 extension JudgeClockResponse {

@@ -46,7 +46,7 @@ struct Form: Sendable {
     /// Puts the cluster's refusal beside its field, or above the form if it has no such field.
     /// `fields` has the form's names by the last part of the API's, where they differ.
     mutating func reject(_ error: CaseClientError, fields: [String: String] = [:]) {
-        let last = String(error.field.split(separator: ".").last?.prefix { $0 != "[" } ?? "")
+        let last = error.fieldName
         if let name = fields[last] ?? values.given(last).map({ _ in last }) {
             reject(name, t.refusal(error, namesField: false))
         } else {

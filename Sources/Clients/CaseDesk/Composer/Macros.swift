@@ -94,7 +94,7 @@ struct MacroRefusals: Component {
     private func reason(_ step: MacroStep, _ name: String) -> String {
         let kind = ErrorKind(rawValue: name) ?? .damaged
         if case .addTag = step, kind == .tooLong { return t.words(for: .tooMany) }
-        if case .queue = step, kind == .invalidRequest { return t.words(for: .notFound) }
+        if case .queue = step, kind == .invalid { return t.words(for: .notFound) }
         return t.words(for: kind)
     }
 }

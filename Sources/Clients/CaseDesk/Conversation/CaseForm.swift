@@ -74,9 +74,8 @@ extension DeskPage.RejectedForm {
 
     fileprivate func checked(_ t: Language, advice: [String: String] = [:]) -> Form {
         var checked = Form(t, form)
-        for (name, words) in advice
-        where error.kind == .invalidRequest && error.field.hasSuffix(".\(name)") {
-            checked.reject(name, words)
+        if error.kind == .invalid, !error.refused, let words = advice[error.fieldName] {
+            checked.reject(error.fieldName, words)
         }
         if error.kind != .staleVersion { checked.reject(error, fields: fieldNames) }
         return checked

@@ -7,14 +7,9 @@ extension Language {
     /// for programs and logs.
     func refusal(_ error: CaseClientError, namesField: Bool = true) -> String {
         guard let kind = error.kind else { return words(for: .damaged) }
-        let name = String(error.field.split(separator: ".").last?.prefix { $0 != "[" } ?? "")
-        let isInvalid = kind == .invalid || kind == .invalidRequest
-        let isMissing = kind == .invalidRequest && error.message.hasSuffix("is required")
-        let text =
-            isMissing
-            ? words(for: .missing)
-            : words(forLimitOf: error) ?? (isInvalid ? advice(for: error.field) : nil)
-                ?? words(for: kind)
+        let (name, isInvalid) = (error.fieldName, kind == .invalid)
+        let advised = isInvalid ? advice(for: error) : nil
+        let text = words(forLimitOf: error) ?? advised ?? words(for: kind)
         guard namesField, isInvalid || [.exists, .missing, .tooLong, .tooMany].contains(kind),
             let label = label(ofField: name)
         else { return text }
@@ -50,7 +45,7 @@ extension Language {
         case .wrongStatus: self("That is not possible in the case's current status.")
         case .wrongTeam: self("This case belongs to another team.")
         case .exists: self("This is already in use.")
-        case .invalid, .invalidRequest: self("This value is not valid.")
+        case .invalid: self("This value is not valid.")
         case .missing: self("This field is required.")
         case .tooLarge, .tooLong: self("This is too long.")
         case .tooMany: self("The limit has been reached.")
@@ -100,10 +95,10 @@ extension Language {
     }
 
     /// Says what a valid value looks like, for the fields that have only one kind of mistake.
-    private func advice(for field: String) -> String? {
-        switch field {
-        case "until", "park.until": self("Choose a date and time in the future.")
-        case "to", "forward.to", "copy_to", "bcc", "requester.address":
+    private func advice(for error: CaseClientError) -> String? {
+        switch error.field == "requester.address" ? "to" : error.fieldName {
+        case "until": self("Choose a date and time in the future.")
+        case "to", "copy_to", "bcc":
             self("Enter a valid email address that is not one of your support addresses.")
         case "add_identities":
             self("Enter the customer's email address, or a phone number with its country code.")

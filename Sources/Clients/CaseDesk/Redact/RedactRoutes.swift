@@ -110,7 +110,7 @@ extension DeskRoutes {
                 status = Self.status(of: error)
                 form.reject(
                     "item",
-                    error.field == "attachment"
+                    error.fieldName == "attachment"
                         ? session.t("This attachment can be removed only with its whole message.")
                         : session.t.refusal(error, namesField: false)
                 )

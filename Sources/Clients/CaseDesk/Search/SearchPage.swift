@@ -119,7 +119,7 @@ struct SearchPage {
             let note: HTML? =
                 passage.isNote ? #"<span class="tag note">\#(t("Internal note"))</span> "# : nil
             let author: HTML? = passage.author.isEmpty ? nil : "\(passage.author): "
-            return "<p>\(note)\(author)\(Self.marked(passage.text))</p>"
+            return "<p>\(note)\(author)\(Self.marked(passage.parts))</p>"
         }
         let customer: HTML? =
             passages.isEmpty || record.isUnverified

@@ -26,15 +26,15 @@ extension AidPanel {
 
     func summary(_ summary: ModelText) -> HTML {
         var (shown, text): (HTML, String) = ("<p>\(words(summary.parts))</p>", plain(summary.parts))
-        if !summary.nextStep.isEmpty {
-            shown = "\(shown)<p>\(t.markup("Next step: \(words(summary.nextStep))"))</p>"
-            text += "\n\n" + t("Next step: \(plain(summary.nextStep))")
+        if !summary.nextStepParts.isEmpty {
+            shown = "\(shown)<p>\(t.markup("Next step: \(words(summary.nextStepParts))"))</p>"
+            text += "\n\n" + t("Next step: \(plain(summary.nextStepParts))")
         }
         return written(
             t("Summary"),
             noteButton(text),
             shown,
-            marked: summary.parts + summary.nextStep
+            marked: summary.parts + summary.nextStepParts
         )
     }
 

@@ -147,8 +147,6 @@ extension Case {
     /// Adds the mark of an unverified customer to a text about the case.
     func marking(_ text: String) -> String { isUnverified ? "\(text) (Unverified)" : text }
 
-    var fieldsByName: JSONValue { .object(fields.map { .init($0.name, .string($0.value)) }) }
-
     /// The earlier of the SLA targets for a response and a resolution, or 0 if the case has neither.
     var slaTargetAt: Int64 { [answerDueMs, solutionDueMs].filter { $0 > 0 }.min() ?? 0 }
 }

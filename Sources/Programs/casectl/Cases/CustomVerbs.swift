@@ -251,7 +251,7 @@ struct RedactVerb: CaseVerb {
                 return "\(place.caseIDText)  entry \(place.entry)  \(text)\n"
             }
             try session.show(
-                ["places": UInt64(found.places), "originals": UInt64(found.originals)],
+                found.json,
                 printable(places.joined() + found.summary + "\n", keepLines: true)
             )
         }

@@ -366,15 +366,10 @@ struct VerifyCommand: SessionCommand {
     func run(_ session: Session) async throws {
         let found = try await session.client.cases.verify(session.caseID(caseID))
         let head = Hex.encode(found.head)
-        let json: JSONValue = [
-            "valid": found.valid, "links": found.links,
-            "broken_version": found.valid ? JSONValue.null : found.brokenVersion.json,
-            "erased": found.erased, "head": JSONValue.optional(head),
-        ]
         let verdict =
             found.valid ? "holds" : "is BROKEN at version \(found.brokenVersion)"
         try session.show(
-            json,
+            found.json,
             "the chain \(verdict): \(found.links) links, \(found.erased) with erased content, "
                 + "head \(head)\n"
         )

@@ -53,7 +53,7 @@ struct SearchCommand: SessionCommand {
                 pageSize: UInt32(min(left, Self.pageMax)),
                 pageToken: token
             )
-            for hit in page.hits { try session.show(hit.json, Self.text(of: hit, session)) }
+            for hit in page.hits { try session.show(hit.flattened, Self.text(of: hit, session)) }
             warnings += page.warnings.filter { !warnings.contains($0) }
             left -= page.hits.count
             token = page.nextPageToken
@@ -79,7 +79,7 @@ struct SearchCommand: SessionCommand {
         let passages = hit.passages.map { passage in
             let author = passage.author + (passage.isNote ? " (internal note)" : "")
             return "    " + (passage.entry == 0 ? "" : "#\(passage.entry) ")
-                + (author.isEmpty ? "" : "\(author): ") + marked(passage.text)
+                + (author.isEmpty ? "" : "\(author): ") + marked(passage.parts)
         }
         return ([head.joined(separator: "  ")] + passages)
             .map { printable($0, keepLines: false) }.joined(separator: "\n") + "\n"
@@ -87,12 +87,8 @@ struct SearchCommand: SessionCommand {
 }
 
 extension SearchHit {
-    fileprivate var json: JSONValue { record.json + ["passages": passages] }
-}
-
-extension Passage {
-    var plainText: String { text.map(\.text).joined() }
-    var matches: [String] { text.filter(\.isMatch).map(\.text) }
+    /// The case's keys come first, so that a hit can be piped to wherever a case can.
+    fileprivate var flattened: JSONValue { record.json + ["passages": passages] }
 }
 
 extension SearchResponse {

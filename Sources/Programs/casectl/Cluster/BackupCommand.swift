@@ -82,7 +82,7 @@ struct BackupCommand: AsyncParsableCommand {
             let environment = ProcessInfo.processInfo.environment
             var backup = CreateBackupRequest()
             backup.encrypt = encrypt
-            backup.keep = keep.flatMap { TimeSpan($0) }?.milliseconds ?? 0
+            backup.keepMs = keep.flatMap { TimeSpan($0) }?.milliseconds ?? 0
             if target.contains("://") {
                 backup.target.location = target
                 backup.target.endpoint = endpoint ?? environment["AWS_ENDPOINT_URL"] ?? ""
@@ -153,7 +153,7 @@ struct BackupCommand: AsyncParsableCommand {
                     )
                 }
                 let status = try await session.follow(session.client.backups.verify()) {
-                    $0.isDrilling ? $0.drillText : nil
+                    $0.drillRunning ? $0.drillText : nil
                 }
                 try session.show(status.json, status.text)
                 guard status.drill.problem.isEmpty, status.verifiedAtMs > 0 else {
@@ -213,7 +213,7 @@ extension Session {
 extension BackupStatus {
     fileprivate var drillText: String {
         if drillRequestedAtMs > drill.startedAt.rawValue { return "waiting for the coordinator" }
-        if isDrilling { return "\(drill.shards) of \(groups - 1) shards are verified" }
+        if drillRunning { return "\(drill.shards) of \(groups - 1) shards are verified" }
         if drill.finishedAt == .zero { return "none yet: run casectl backup verify" }
         return drill.problem.isEmpty
             ? "passed at \(Times.text(drill.finishedAt.rawValue)): \(drill.cases) cases restored, every audit chain intact"
@@ -225,7 +225,7 @@ extension BackupStatus {
         var lines = FieldLines()
         lines.add(
             "target",
-            "\(target.location), \(encrypted ? "encrypted" : "not encrypted"), kept for \(TimeSpan(milliseconds: keep))"
+            "\(target.location), \(encrypted ? "encrypted" : "not encrypted"), kept for \(TimeSpan(milliseconds: keepMs))"
         )
         // These times are in UTC, so that they can be pasted into casenode restore.
         let age = Times.length(UInt64(max(0, Times.now.rawValue - restorableUntilMs)))

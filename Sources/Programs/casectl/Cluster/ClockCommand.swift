@@ -74,7 +74,7 @@ struct ClockCommand: AsyncParsableCommand {
     }
 }
 
-extension ClockJump: JSONConvertible {
+extension ClockJump {
     /// The description of the clock jump in the output of `cluster status`.
     var text: String {
         // Round to the nearest minute, because the two clocks are not read at the same instant.
@@ -85,12 +85,5 @@ extension ClockJump: JSONConvertible {
             + (refused
                 ? "Set it right"
                 : "Is it right? casectl clock accept, or casectl clock refuse")
-    }
-
-    var json: JSONValue {
-        [
-            "time": Times.json(timeMs), "machine_time": Times.json(timeMs + aheadMs),
-            "ahead_ms": max(0, aheadMs), "refused": refused,
-        ]
     }
 }

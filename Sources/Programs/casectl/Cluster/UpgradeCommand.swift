@@ -51,7 +51,7 @@ struct UpgradeCommand: SessionCommand {
         try session.show(
             [
                 "version": raises ? common : current, "raised": raises,
-                "nodes": status.nodes.map(\.versions),
+                "nodes": status.nodes,
             ],
             "\(table.text)cluster version: \(verdict)\n"
         )

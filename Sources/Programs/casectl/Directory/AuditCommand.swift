@@ -65,13 +65,10 @@ struct AuditCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let found = try await session.client.directory.verifyChanges()
             let head = Hex.encode(found.head)
-            let isValid = found.broken == 0
+            let isValid = found.valid
             let verdict = isValid ? "holds" : "is BROKEN at change \(found.broken)"
             try session.show(
-                [
-                    "valid": isValid, "changes": found.count,
-                    "broken": isValid ? JSONValue.null : found.broken.json, "head": head,
-                ],
+                found.json,
                 "the chain \(verdict): \(found.count) changes, head \(head)\n"
             )
             guard isValid else { throw Failure(.someFailed) }

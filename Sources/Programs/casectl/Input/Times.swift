@@ -19,7 +19,9 @@ enum Times {
         milliseconds == 0 ? "" : Timestamp(millisecondsSince1970: milliseconds).description
     }
 
-    static func json(_ milliseconds: Int64) -> JSONValue { .time(milliseconds) }
+    static func json(_ milliseconds: Int64) -> JSONValue {
+        milliseconds == 0 ? .null : .time(milliseconds)
+    }
 
     /// Parses a date, a date with a time, or a duration such as `2h`. A date alone means its first
     /// moment, and a time without a zone is local. A duration is added to `now`, or subtracted if

@@ -108,7 +108,7 @@ struct MailboxCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.mailboxes.list().mailboxes,
+                try await session.client.mailboxes.list().mailboxes.map(\.listed),
                 columns: [
                     "address", "queue", "imap", "provider", "takes_tags", "imports", "problem",
                 ]
@@ -205,5 +205,7 @@ struct MailboxCommand: AsyncParsableCommand {
 }
 
 extension Mailbox {
-    var importState: String { imports.isEmpty && inbox.all > 0 ? "undecided" : imports }
+    fileprivate var listed: JSONValue {
+        imports.isEmpty && inbox.all > 0 ? json + ["imports": "undecided"] : json
+    }
 }

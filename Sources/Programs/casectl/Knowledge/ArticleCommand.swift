@@ -166,7 +166,7 @@ struct ArticleCommand: AsyncParsableCommand {
             lines.add("changed by", article.changedBy)
             for question in article.questions { lines.add("question", question) }
             let text = article.text.isEmpty ? "" : "\n\(article.text)\n"
-            try session.show(article.whole, lines.text + printable(text, keepLines: true))
+            try session.show(article.json, lines.text + printable(text, keepLines: true))
         }
     }
 

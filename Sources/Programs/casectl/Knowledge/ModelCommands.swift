@@ -72,13 +72,10 @@ struct TestEndpointsCommand: SessionCommand {
 }
 
 extension ModelText {
-    var nextStepText: String { nextStep.map(\.text).joined() }
-    var unsupported: [String] { (parts + nextStep).filter(\.isUnsupported).map(\.text) }
-
     fileprivate var shown: String {
         let blocks = [
             parts.map(\.text).joined(),
-            nextStep.isEmpty ? "" : "Next step: \(nextStepText)",
+            nextStep.isEmpty ? "" : "Next step: \(nextStep)",
             sources.map { "[\($0.number)] \($0.title) (\($0.id))" }.joined(separator: "\n"),
             unsupported.isEmpty ? "" : "In no source: " + unsupported.joined(separator: ", "),
         ]

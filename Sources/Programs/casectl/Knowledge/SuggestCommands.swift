@@ -42,17 +42,7 @@ struct SuggestCommand: SessionCommand {
         request.text = words == ["-"] ? try Texts.read("-") : words.joined(separator: " ")
         request.caseID = try await session.caseID(ifGiven: caseID)
         let found = try await session.client.assistant.suggest(request, options: session.call)
-        try session.show(Self.json(found), Self.text(found))
-    }
-
-    private static func json(_ found: Suggestions) -> JSONValue {
-        let articles: [JSONValue] = found.articles.map {
-            [
-                "name": $0.id, "title": $0.title, "version": $0.version, "is_public": $0.isPublic,
-                "is_automatic": $0.isSendable, "score": fraction($0.score),
-            ]
-        }
-        return ["articles": articles, "scoring": name(of: found.scoring)]
+        try session.show(found.json, Self.text(found))
     }
 
     private static func text(_ found: Suggestions) -> String {

@@ -23,7 +23,7 @@ struct StatsOutput {
                 let names = keys.map {
                     JSONValue.Member($0.name, $0.name == "hour" ? row.hour.json : $0.text(row).json)
                 }
-                try Terminal.write((.object(names) + row.jsonWithMetrics).text + "\n")
+                try Terminal.write((row.jsonWithMetrics + .object(names)).text + "\n")
             }
             return
         }

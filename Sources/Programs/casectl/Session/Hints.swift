@@ -59,7 +59,7 @@ extension Session {
         do {
             if error.kind == .wrongRole { return try await roleHints() }
             guard error.message.contains("there is no"),
-                let (command, names) = try await names(for: error.field)
+                let (command, names) = try await names(for: error.fieldName)
             else { return [] }
             // Not every message repeats the name, so look for it among the option values first.
             let meant = arguments.dropFirst(2).reversed().lazy
@@ -90,7 +90,7 @@ extension Session {
 
     /// Returns the names that a request's field can hold, and the command that lists them.
     private func names(for field: String) async throws -> (command: String, names: [String])? {
-        switch field.split(whereSeparator: { $0 == "." || $0 == "-" }).last {
+        switch field.split(separator: "-").last {
         case "team", "teams": ("team", try await client.directory.teams().map(\.name))
         case "queue", "queues": ("queue", try await client.directory.queues().map(\.name))
         case "setting": ("settings", try await client.cluster.settings().map(\.name))

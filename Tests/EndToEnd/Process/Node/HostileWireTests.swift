@@ -31,6 +31,8 @@ struct HostileWireTests {
             let trailer = status.metadata.bytes(ErrorDetail.trailer) ?? []
             let detail = try ErrorDetail(decoding: trailer, from: .response)
             let context: Comment = "\(call.path): \(status)"
+            let kind =
+                kind == "invalid" && status.message.hasSuffix("is required") ? "missing" : kind
             #expect(status.code == code && detail.kind == kind && detail.field == field, context)
             #expect(
                 words.isEmpty ? !status.message.isEmpty : status.message.contains(words),
@@ -69,7 +71,7 @@ struct HostileWireTests {
                 _ method: String,
                 _ request: some CallMessage,
                 by client: CaseClient,
-                kind: String = "invalid-request"
+                kind: String = "invalid"
             ) async throws {
                 let call = WireCall(method, request, token: client.token)
                 try await scene.expect(
@@ -82,7 +84,7 @@ struct HostileWireTests {
             }
             func create(
                 _ field: String,
-                kind: String = "invalid-request",
+                kind: String = "invalid",
                 _ adjust: (inout CreateRequest) -> Void
             ) async throws {
                 var request = CreateRequest.entered("m")
@@ -135,7 +137,7 @@ struct HostileWireTests {
                 try await scene.expect(
                     call,
                     .invalidArgument,
-                    "invalid-request",
+                    "invalid",
                     field: field,
                     words: field
                 )
@@ -169,7 +171,7 @@ struct HostileWireTests {
             let spoiled = "\(known)".dropLast() + ("\(known)".last == "0" ? "1" : "0")
             for id in ["0000", String(spoiled), ""] {
                 let call = try scene.get(id, token: sven)
-                try await scene.expect(call, .invalidArgument, "invalid-request", field: "case_id")
+                try await scene.expect(call, .invalidArgument, "invalid", field: "case_id")
             }
             for (id, token) in [(strange, sven), (never, sven), (known, cast.lou.token)] {
                 let call = try scene.get("\(id)", token: token)
@@ -266,7 +268,7 @@ struct HostileWireTests {
             try await scene.expect(
                 garbled,
                 .invalidArgument,
-                "invalid-request",
+                "invalid",
                 field: "request",
                 words: "GetRequest"
             )

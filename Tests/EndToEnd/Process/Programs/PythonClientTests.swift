@@ -83,8 +83,8 @@ struct PythonClientTests {
             )
         }
         try expect("stranger", "UNAUTHENTICATED", "unauthenticated", "authorization")
-        try expect("badID", "INVALID_ARGUMENT", "invalid-request", "case_id")
-        try expect("noMessage", "INVALID_ARGUMENT", "invalid-request", "message")
+        try expect("badID", "INVALID_ARGUMENT", "invalid", "case_id")
+        try expect("noMessage", "INVALID_ARGUMENT", "missing", "message")
         try expect("stale", "ABORTED", "stale-version", "expected_version")
         try expect("keyReused", "ALREADY_EXISTS", "key-reused", "idempotency_key")
         try expect("wrongStatus", "FAILED_PRECONDITION", "wrong-status", "accept")

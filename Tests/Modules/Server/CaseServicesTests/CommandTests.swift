@@ -121,7 +121,7 @@ import Testing
             (.transferToAgent(.init()), "transfer_to_agent.agent"),
             (.reassign(.init()), "reassign.agent"),
             (.update(.with { $0.requesterAddress = "ann at home" }), "update.requester_address"),
-            (.update(.with { $0.fields = [pair] }), "update.fields[0].name"),
+            (.update(.with { $0.fields = [pair] }), "update.fields"),
             (.addTag(.init()), "add_tag.text"),
             (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
             (
@@ -162,10 +162,10 @@ import Testing
         let free = NamedValue("crm", " anything ")
         let found = try new { $0.fields = [free, NamedValue("plan", "pro")] }
         #expect(found.fields == [free, NamedValue("plan", "Pro")])
-        #expect(field { $0.fields = [free, NamedValue("due", "soon")] } == "fields[1].value")
+        #expect(field { $0.fields = [free, NamedValue("due", "soon")] } == "fields.due")
         let update = UpdateAction.with { $0.fields = [NamedValue("amount", "much")] }
-        let reason = "amount takes a number such as 1250.50"
-        #expect(throws: RequestError("update.fields[0].value", reason)) {
+        let reason = "takes a number such as 1250.50"
+        #expect(throws: RequestError("update.fields.amount", reason)) {
             try ExecuteRequest.with { $0.action = .update(update) }.caseAction(
                 directory: TestDirectory()
             )
@@ -266,7 +266,7 @@ import Testing
         #expect(field { $0.queue = "none" } == "queue")
         #expect(field { $0.requester?.address = "ann at home" } == "requester.address")
         #expect(field { $0.tags = ["a", ""] } == "tags[1]")
-        #expect(field { $0.fields = [NamedValue("", "v")] } == "fields[0].name")
+        #expect(field { $0.fields = [NamedValue("", "v")] } == "fields")
         #expect(field { $0.links = [.init()] } == "links[0].kind")
         #expect(
             field { $0.links = [.with { $0.kind = .relatedTo }] } == "links[0].case_id"

@@ -62,7 +62,7 @@ import Testing
     @Test func malformedRequestMapsToInvalidArgument() {
         let error = WireError(RequestError("requester.address", "is too long"))
         #expect(error.code == Code.invalidArgument)
-        #expect(error.detail.kind == "invalid-request")
+        #expect(error.detail.kind == "invalid")
         #expect(error.detail.field == "requester.address")
         #expect(!error.detail.refused && !error.detail.outcomeUnknown)
         #expect(error.message == "requester.address: is too long")

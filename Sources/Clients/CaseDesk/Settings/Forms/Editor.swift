@@ -64,15 +64,12 @@ struct Editor<Subject: Sendable>: Sendable {
 
     /// Puts the cluster's refusal beside the field that caused it.
     func reject(_ error: CaseClientError, in form: inout Form) {
-        let name = String(error.field.split(separator: ".").last?.prefix { $0 != "[" } ?? "")
+        let name = error.fieldName
         guard error.kind != .lastAdmin, let property = properties.first(where: { $0.isNamed(name) })
         else { return form.reject("", form.t.refusal(error)) }
-        let kinds = [error.kind, error.kind == .invalidRequest ? .invalid : nil]
-        form.reject(
-            property.name,
-            kinds.compactMap { $0.flatMap { property.refusals[$0] } }.first
-                ?? form.t.refusal(error, namesField: false)
-        )
+        let own = error.kind.flatMap { property.refusals[$0] }
+        let early = error.kind == .invalid && !error.refused ? property.earlyRefusal : nil
+        form.reject(property.name, early ?? own ?? form.t.refusal(error, namesField: false))
     }
 
     func fields(_ form: Form) -> HTML {

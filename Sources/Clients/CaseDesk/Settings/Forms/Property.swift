@@ -13,6 +13,8 @@ struct Property<Subject>: Sendable {
     var apiNames: [String] = []
     /// Better words than the general ones for the cluster's refusals.
     var refusals: [ErrorKind: String] = [:]
+    /// The words for an invalid value that the node finds before the directory's rules see it.
+    var earlyRefusal: String?
     /// Returns the value as the text that `control` converts.
     let read: @Sendable (Subject) -> String
     let write: @Sendable (inout Subject, String) -> Void
@@ -33,7 +35,8 @@ extension Property {
         _ path: any WritableKeyPath<Subject, some StoredValue> & Sendable,
         hint: String = "",
         apiNames: [String] = [],
-        refusals: [ErrorKind: String] = [:]
+        refusals: [ErrorKind: String] = [:],
+        earlyRefusal: String? = nil
     ) {
         self.init(
             name: name,
@@ -42,6 +45,7 @@ extension Property {
             hint: hint,
             apiNames: apiNames,
             refusals: refusals,
+            earlyRefusal: earlyRefusal,
             read: { $0[keyPath: path].stored },
             write: { $0[keyPath: path] = .init(stored: $1) }
         )

@@ -79,18 +79,10 @@ extension SettingsCalls {
     func save(_ new: SettingTexts, replacing old: SettingTexts) async throws {
         let changed = new.filter { old[$0.key] != $0.value }.sorted { $0.key < $1.key }
         guard !changed.isEmpty else { return }
-        do throws(CaseClientError) {
-            try await client.cluster.setSettings(
-                changed.map { NamedValue($0.key, $0.value) },
-                if: changed.map { NamedValue($0.key, old[$0.key] ?? "") },
-                options: options
-            )
-        } catch {
-            // A limit's error names the value by its position, and the form needs the setting.
-            var error = error
-            let position = changed.indices.first { error.field == "settings[\($0)].value" }
-            if let position { error.field = changed[position].key }
-            throw error
-        }
+        try await client.cluster.setSettings(
+            changed.map { NamedValue($0.key, $0.value) },
+            if: changed.map { NamedValue($0.key, old[$0.key] ?? "") },
+            options: options
+        )
     }
 }

@@ -43,12 +43,15 @@ struct BackupService: Sendable {
         status.target = record.plan.target
         status.encrypted = !record.plan.key.isEmpty
         status.lostFiles = Set(state.damage.filter(\.isLostFile).map(\.reason)).sorted()
-        status.keep = record.plan.keep.milliseconds
+        status.keepMs = record.plan.keep.milliseconds
         status.requestedAtMs = record.plan.requestedAt.rawValue
         status.groups = UInt32(state.shardCount + 1)
         status.groupsCopied = UInt32(head?.groupsCopied(since: record.plan.requestedAt) ?? 0)
         status.restorableFromMs = head?.restorable?.lowerBound.rawValue ?? 0
         status.restorableUntilMs = head?.restorable?.upperBound.rawValue ?? 0
+        status.drillRunning =
+            status.drillRequestedAtMs > status.drill.startedAt.rawValue
+            || status.drill.startedAt > .zero && status.drill.finishedAt == .zero
         if let gap = head?.gap {
             (status.gapFromMs, status.gapUntilMs) = (gap.from.rawValue, gap.until.rawValue)
         }
@@ -67,11 +70,11 @@ struct BackupService: Sendable {
         guard !context.isReadOnly else { throw WireError.readOnly }
         let (target, old, now) = (request.target, state.backup, context.clock.now())
         let keep =
-            request.keep == 0
-            ? old?.plan.keep ?? BackupLimits.keepDefault : TimeSpan(milliseconds: request.keep)
+            request.keepMs == 0
+            ? old?.plan.keep ?? BackupLimits.keepDefault : TimeSpan(milliseconds: request.keepMs)
         let bounds = BackupLimits.keepBounds
         guard bounds.contains(keep) else {
-            throw WireError.invalid("keep", "takes \(bounds.lowerBound) to \(bounds.upperBound)")
+            throw WireError.invalid("keep_ms", "takes \(bounds.lowerBound) to \(bounds.upperBound)")
         }
         let key = try await key(for: request, after: old?.plan)
         let place = RescueFile.Backup(
@@ -91,9 +94,9 @@ struct BackupService: Sendable {
             }
         } catch { throw WireError.invalid("target", "\(error)") }
 
-        guard request.keep > 0 || old?.plan.begunAt == begunAt || now < begunAt + keep else {
+        guard request.keepMs > 0 || old?.plan.begunAt == begunAt || now < begunAt + keep else {
             throw WireError.invalid(
-                "keep",
+                "keep_ms",
                 "is required to resume this backup, which began at \(begunAt): with \(keep), its older data would be removed"
             )
         }

@@ -56,14 +56,14 @@ final class RescueKeeper: Sendable {
     func check(_ content: String) async throws {
         var copy: RescueFile
         do { copy = try RescueFile(Array(content.utf8)) } catch {
-            throw WireError.invalid("rescue file", "\(error)")
+            throw WireError.invalid("content", "\(error)")
         }
         do { _ = try copy.certificateAuthority() } catch { copy.authorityKey = nil }
         try await accounts.fetchKeys()
         let lacking = try await copy.lacks(of: refresh())
         guard lacking.isEmpty else {
             throw WireError.invalid(
-                "rescue file",
+                "content",
                 "lacks the present \(lacking.joined(separator: ", ")): copy rescue.json from the data directory of node \(accounts.context.node) again"
             )
         }

@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseDirectory
+import CaseLabels
 import CaseModel
 import CaseRuntime
 import Logging
@@ -137,7 +138,7 @@ package struct ClusterService: Sendable {
             $0.coordinator = context.system.replica.leadership.leader?.rawValue ?? 0
             $0.incarnation = state.cluster?.incarnation ?? 0
             $0.restoreStage = state.restoreStage
-            $0.problems = context.problems
+            $0.problems = context.problems.map(\.summarized)
             $0.version = ProgramVersion.text
             $0.clusterVersion = state.clusterVersion.rawValue
             $0.shardCount = UInt32(context.shards.count)
@@ -149,6 +150,7 @@ package struct ClusterService: Sendable {
                 $0.timeMs = step.time.rawValue
                 $0.aheadMs = step.ahead.milliseconds
                 $0.refused = step.isRefused
+                $0.machineTimeMs = (step.time + step.ahead).rawValue
             }
         }
     }

@@ -1,5 +1,6 @@
 import CaseAPI
 import CaseDirectory
+import CaseLabels
 import CaseModel
 import CaseRuntime
 import CaseStore
@@ -40,7 +41,7 @@ struct ReplicaComparison: Sendable {
             let last = current.verification.last
             var response = VerifyReplicasResponse()
             response.running = current.verification.requests > last.request
-            response.problems = current.damageProblems
+            response.problems = current.damageProblems.map(\.summarized)
             response.repaired = last.repaired
             response.incomplete = last.incomplete.map { GroupID(rawValue: $0).description }
             return response

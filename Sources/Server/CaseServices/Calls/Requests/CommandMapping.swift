@@ -266,8 +266,8 @@ extension String {
 
 extension [NamedValue] {
     func checked(_ field: String) throws(RequestError) -> [NamedValue] {
-        for (position, pair) in enumerated() {
-            _ = try Check.required(pair.name, "\(field)[\(position)].name")
+        guard !contains(where: \.name.isEmpty) else {
+            throw RequestError(field, "has an empty name")
         }
         return self
     }
@@ -288,7 +288,7 @@ extension [NamedValue] {
                     case .date: "a day such as 2030-01-31"
                     default: "one of: \(definition.choices.joined(separator: ", "))"
                     }
-                throw RequestError("\(field)[\(position)].value", "\(pair.name) takes \(taken)")
+                throw RequestError("\(field).\(pair.name)", "takes \(taken)")
             }
             pairs[position].value = value
         }

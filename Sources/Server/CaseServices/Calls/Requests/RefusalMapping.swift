@@ -69,7 +69,7 @@ extension WireError {
     package init(_ error: RequestError) {
         self.init(
             code: Code.invalidArgument,
-            kind: .invalidRequest,
+            kind: error.reason == "is required" ? .missing : .invalid,
             field: error.field,
             message: error.description
         )
@@ -82,8 +82,8 @@ extension WireError {
         switch fault.limit {
         case .bytes(let limit)?: (kind, detail.limit) = (.tooLong, UInt32(limit))
         case .items(let limit)?: (kind, detail.limit) = (.tooMany, UInt32(limit))
-        case .year(let limit)?: (kind, detail.limit) = (.invalidRequest, UInt32(limit))
-        case nil: kind = .invalidRequest
+        case .year(let limit)?: (kind, detail.limit) = (.invalid, UInt32(limit))
+        case nil: kind = .invalid
         }
         detail.kind = kind.rawValue
         self.init(

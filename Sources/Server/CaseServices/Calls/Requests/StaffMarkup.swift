@@ -23,7 +23,7 @@ extension CaseAction {
         case .note(let text): [("note.text", text)]
         case .forward(_, let text, _): [("forward.text", text)]
         case .scheduleReply(let text, _, _): [("schedule_reply.text", text)]
-        case .requestInfo(let question): [("request_info.question", question)]
+        case .requestInfo(let question): [("request_info.text", question)]
         case .proposeSolution(let note, let message):
             [("propose_solution.note", note), ("propose_solution.message", message)]
         default: []

@@ -172,8 +172,11 @@ struct CasesService: Sendable {
     }
 
     private func copies(to copyTo: [String], bcc: [String]) throws(WireError) -> CopyChoice {
-        try requireOutside(copyTo, "copy_to")
-        try requireOutside(bcc, "bcc")
+        for (field, addresses) in [("copy_to", copyTo), ("bcc", bcc)] {
+            for (position, address) in addresses.enumerated() {
+                try requireOutside([address], "\(field)[\(position)]")
+            }
+        }
         return CopyChoice(added: copyTo, blind: bcc)
     }
 

@@ -46,7 +46,7 @@ struct ChangesService: Sendable {
                 return .with {
                     $0.count = last.number
                     $0.head = .init(last.hash.bytes)
-                    $0.broken = broken ?? 0
+                    ($0.broken, $0.valid) = (broken ?? 0, broken == nil)
                 }
             }
         }

@@ -68,7 +68,7 @@ struct MailboxService: Sendable {
             } catch let error as MailServerError where error.isDenied {
                 throw WireError(
                     code: WireError.Code.invalidArgument,
-                    kind: .invalidRequest,
+                    kind: .invalid,
                     field: "password",
                     message: "mailbox: \(error)"
                 )

@@ -70,7 +70,8 @@ extension ReadHits: ShardQuery {
         of record: CaseRecord,
         in shard: ShardReader
     ) throws -> Passage {
-        var passage = Passage.with { ($0.entry, $0.text) = (number, runs) }
+        var passage = Passage.with { $0.entry = number }
+        passage.append(runs)
         guard number > 0 else { return passage }
         let found = try shard.entries(
             of: record.id,
@@ -95,10 +96,18 @@ extension ReadHits: ShardQuery {
         if runs.map(\.text).joined() == passage.author {
             passage.author = ""
             if !entry.text.isEmpty {
-                passage.text += Passages.beginning(of: ": " + entry.shownText)
+                passage.append(Passages.beginning(of: ": " + entry.shownText))
             }
         }
         return passage
+    }
+}
+
+extension Passage {
+    fileprivate mutating func append(_ runs: [TextRun]) {
+        parts += runs
+        text += runs.map(\.text).joined()
+        matches += runs.filter(\.isMatch).map(\.text)
     }
 }
 

@@ -54,7 +54,7 @@ struct WebhookClient: Sendable {
             caseNumber: event.data.number
         )
         let shown = webhook.isTextOnly ? .with { $0.text = event.text } : event
-        let body = APISchema.shared["WebhookEvent"].json(of: shown.encodedBytes)
+        let body = shown.json.bytes
         let verdicts = Verdicts()
         do {
             var request = request(to: webhook.url, body, verdicts)

@@ -46,7 +46,7 @@ import Testing
         let mistyped = CopyChoice(added: ["cia@x.example", "my password"])
         #expect(
             step(record, answer, by: .owner, copies: mistyped).refusal
-                == .invalid(field: "copy_to", reason: "item 2 is not an email address")
+                == .invalid(field: "copy_to[1]", reason: "is not an email address")
         )
     }
 

@@ -208,11 +208,13 @@ import Testing
         let channel = People.mail.id
         #expect(
             try fixture.apply(.claim(key: long, channel: channel, contentHash: hash))
-                == .refused(.tooLong(field: "key", limit: UInt32(StoreLimits.claimKeyBytesMax)))
+                == .refused(
+                    .tooLong(field: "idempotency_key", limit: UInt32(StoreLimits.claimKeyBytesMax))
+                )
         )
         #expect(
             try fixture.apply(.claim(key: "", channel: channel, contentHash: hash))
-                == .refused(.missing(field: "key"))
+                == .refused(.missing(field: "idempotency_key"))
         )
     }
 }

@@ -76,7 +76,7 @@ extension MailTests {
             let refused = await refusal {
                 try await say(scene, made.caseIDText, "?", to: ["help+x@example.com"])
             }
-            #expect(refused?.detail.field == "copy_to")
+            #expect(refused?.detail.field == "copy_to[0]")
         }
     }
 
@@ -128,7 +128,7 @@ extension MailTests {
                 }
             }
             let refused = await refusal { _ = try await start(bcc: "help@example.com") }
-            #expect(refused?.detail.field == "bcc")
+            #expect(refused?.detail.field == "bcc[0]")
             let made = try await start(bcc: "boss@firm.example")
             #expect(made.status == .pending)
             _ = try await awaitCase(scene, made.caseIDText) { $0.deliveries.isEmpty }

@@ -53,7 +53,7 @@ struct BackupPages: SectionPages {
         } else if !location.hasPrefix("/") {
             form.reject("location", t("Enter \("s3://BUCKET/FOLDER"), or a folder's full path."))
         }
-        request.keep = TimeSpan(retention.stored(from: &form, named: "keep"))?.milliseconds ?? 0
+        request.keepMs = TimeSpan(retention.stored(from: &form, named: "keep"))?.milliseconds ?? 0
         request.key = form["encryption-key"]
         request.encrypt = !request.key.isEmpty
         guard !request.key.isEmpty else { return request }
@@ -152,9 +152,9 @@ struct BackupPages: SectionPages {
             )
         return """
             <section><h2>\(t("Test restore"))</h2><p class="soft">\(t("Once a week the backup is restored as a test, and every case in it is checked."))</p>
-            <p>\(last)</p>\(failure)<form method="post" action="\(url())" \(status.isDrilling ? "data-poll" : "")>\
-            \(Frame.hidden("step", status.isDrilling ? "wait" : "start"))\
-            <button>\(status.isDrilling ? t("Testing …") : t("Test a restore now"))</button></form></section>
+            <p>\(last)</p>\(failure)<form method="post" action="\(url())" \(status.drillRunning ? "data-poll" : "")>\
+            \(Frame.hidden("step", status.drillRunning ? "wait" : "start"))\
+            <button>\(status.drillRunning ? t("Testing …") : t("Test a restore now"))</button></form></section>
             """
     }
 

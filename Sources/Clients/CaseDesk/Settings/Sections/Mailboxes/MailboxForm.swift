@@ -119,19 +119,19 @@ struct MailboxForm {
             return form.reject(error, fields: names)
         }
         let server = t("Enter a server name, such as mail.example.com.")
-        switch (error.field, kind) {
+        switch (error.fieldName, kind) {
         case ("password", .password):
             form.reject("password", t("The server refused the user name or the password."))
         case ("imap", .password), ("smtp", .password), ("imap", .newProvider),
             ("smtp", .newProvider):
-            form.reject(error.field, server)
+            form.reject(error.fieldName, server)
         case ("authorize_url", .newProvider), ("token_url", .newProvider):
-            let name = String(error.field.dropLast("_url".count))
+            let name = String(error.fieldName.dropLast("_url".count))
             form.reject(name, t("Enter an address that begins with \("https://")."))
-        case ("queue.recipients", _) where error.kind == .exists:
+        case ("recipients", _) where error.kind == .exists:
             form.reject("queue", t("Another queue has this address. Remove it there first."))
         case ("address", _) where error.kind == .inUse,
-            ("queue.recipients", _) where error.kind == .inUse:
+            ("recipients", _) where error.kind == .inUse:
             form.reject("address", t("A teammate signs in with this address."))
         default: break
         }

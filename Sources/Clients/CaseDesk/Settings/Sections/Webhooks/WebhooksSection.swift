@@ -105,15 +105,13 @@ struct WebhookPages: EntryPages {
                 ),
                 \.url,
                 refusals: [
-                    .invalid: t("Enter a link such as \("https://crm.example.com/events")."),
-                    .invalidRequest: settings["private-webhooks"] == "on"
-                        ? t(
-                            "This address is invalid, link-local or reserved. Webhooks can't use it."
-                        )
-                        : t(
-                            "This is not a public address. To allow private networks, open Settings → Security."
-                        ),
-                ]
+                    .invalid: t("Enter a link such as \("https://crm.example.com/events").")
+                ],
+                earlyRefusal: settings["private-webhooks"] == "on"
+                    ? t("This address is invalid, link-local or reserved. Webhooks can't use it.")
+                    : t(
+                        "This is not a public address. To allow private networks, open Settings → Security."
+                    )
             ),
             Property(
                 "events",

@@ -46,6 +46,7 @@ struct DraftService: Sendable {
         let draft = prompt.draft(from: try await answer(to: prompt))
         return .with {
             ($0.text, $0.parts) = (draft.plain, draft.parts.map(TextPart.init))
+            $0.unsupported = $0.parts.filter(\.isUnsupported).map(\.text)
             $0.sources = zip(UInt32(1)..., articles).map { number, article in
                 .with {
                     ($0.number, $0.id) = (number, article.name)
@@ -69,7 +70,9 @@ struct DraftService: Sendable {
         let (summary, nextStep) = prompt.summary(from: try await answer(to: prompt))
         return .with {
             ($0.text, $0.parts) = (summary.plain, summary.parts.map(TextPart.init))
-            $0.nextStep = nextStep.parts.map(TextPart.init)
+            $0.nextStepParts = nextStep.parts.map(TextPart.init)
+            $0.nextStep = $0.nextStepParts.map(\.text).joined()
+            $0.unsupported = ($0.parts + $0.nextStepParts).filter(\.isUnsupported).map(\.text)
         }
     }
 

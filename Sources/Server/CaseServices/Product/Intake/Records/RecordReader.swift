@@ -101,7 +101,7 @@ enum RecordReader {
     }
 
     static func instant(_ text: String, path: String) throws(IntakeError) -> Timestamp {
-        guard let instant = InstantReader.iso8601(text) else {
+        guard let instant = Timestamp(rfc3339: text) else {
             throw .invalidField(
                 path: path,
                 reason: "must be a time with its zone, such as 2026-03-02T08:15:30Z"

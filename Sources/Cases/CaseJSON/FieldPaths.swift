@@ -1,0 +1,76 @@
+extension MessageType {
+    /// Finds the field that an error names in the request that caused it. The rules of cases and of
+    /// the directory know a field's name, but not where a call has put it.
+    /// - Parameter name: a whole path, or its end: `queue`, `fields.plan`, `requester.name`.
+    /// - Parameter request: bytes that this program has decoded before.
+    /// - Returns: the path from the request's root, such as `transfer_to_queue.queue`. The shortest
+    ///   one wins. Nil if the request has no such field.
+    package func path(to name: String, in request: [UInt8]) -> String? {
+        // `update` has `requester_name` for `requester.name`.
+        let spellings = [name, String(name.map { $0 == "." ? "_" : $0 })]
+        var level = [Part(path: "", type: self, raw: RawField.all(in: request[...]))]
+        while !level.isEmpty {
+            for part in level {
+                if let found = spellings.first(where: part.has) { return part.path + found }
+            }
+            for part in level {
+                if let map = part.map(withKey: name) { return "\(part.path)\(map).\(name)" }
+            }
+            level = level.flatMap(\.parts)
+        }
+        return nil
+    }
+
+    /// True if `path` leads to a field of this message, or of one that it holds.
+    package func declares(_ path: String) -> Bool {
+        guard let field = fields[path.firstKey] else { return false }
+        guard let dot = path.firstIndex(of: ".") else { return true }
+        switch field.kind {
+        case .map: return true
+        case .message(let inner): return inner.declares(String(path[dot...].dropFirst()))
+        default: return false
+        }
+    }
+
+    /// A message within a request.
+    private struct Part {
+        /// Empty, or ends in a dot.
+        let path: String
+        let type: MessageType
+        let raw: [RawField]
+
+        /// A field that is left out can be at fault, except a oneof's other members.
+        func has(_ path: String) -> Bool {
+            guard let field = type.fields[path.firstKey], type.declares(path) else { return false }
+            return field.oneof == nil || raw.contains { $0.number == field.number }
+        }
+
+        func map(withKey key: String) -> String? {
+            for field in type.fields.all {
+                guard case .map = field.kind else { continue }
+                if raw.contains(where: { $0.number == field.number && $0.pair.name == key }) {
+                    return field.name
+                }
+            }
+            return nil
+        }
+
+        /// The messages that this one holds. Of a list with several, any could be at fault.
+        var parts: [Part] {
+            type.fields.all.compactMap { field -> Part? in
+                guard case .message(let inner) = field.kind else { return nil }
+                let found = raw.filter { $0.number == field.number }
+                guard found.count == 1 else { return nil }
+                return Part(
+                    path: path + field.name + (field.isList ? "[0]." : "."),
+                    type: inner,
+                    raw: RawField.all(in: found[0].content)
+                )
+            }
+        }
+    }
+}
+
+extension String {
+    fileprivate var firstKey: String { String(prefix { $0 != "." && $0 != "[" }) }
+}
