@@ -187,7 +187,7 @@ struct SearchPlan {
             return take(priority) { query.filter.priorities.append($0) }
         case .channel:
             let channel: CaseChannel? = labelled { $0.word(for: $1 as CaseChannel) }
-            return take(channel) { query.filter.channel = $0 }
+            return take(channel ?? CaseChannel(label: value)) { query.filter.channel = $0 }
         case .assignee:
             let owner = assignee(value)
             let isNone = Self.find(value, in: Language.all) { t in
