@@ -94,10 +94,10 @@ class Field:
         """True if a response has null for the field while it is not set. A request may have null for any field that is not required."""
         if self.is_list or self.kind in ("map", "bool") and not self.described.proto3_optional:
             return False
-        if self.is_optional:
+        if self.is_optional or option(self.described, "json") == OPTIONS.NULL_IF_ZERO:
             return True
         if self.kind in ("uint32", "uint64", "int64", "quoted"):
-            return option(self.described, "json") == OPTIONS.NULL_IF_ZERO
+            return False
         if self.kind == "time" and option(self.described, "client") == "Date" or option(self.described, "client") == "CaseID":
             return False
         return self.kind not in ("message", "bytes") and not self.is_required

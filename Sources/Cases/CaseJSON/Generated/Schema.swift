@@ -368,16 +368,16 @@ field Requester 1 principal string nullable
 field Requester 2 name string nullable
 field Requester 3 address string nullable
 field Requester 4 phone string nullable
-field Visitor 1 widget string nullable
+field Visitor 1 widget string required
 field Visitor 2 signed_as string nullable
-field Spam 1 reason SpamReason nullable
+field Spam 1 reason SpamReason required
 field Spam 2 source string nullable
 field CaseLink 1 kind LinkKind required
 field CaseLink 2 case_id case required
 field CaseLink 3 entry uint64 nullable read-only
 field CaseLink 330 number uint64 nullable read-only
-field Escalation 1 by string nullable
-field Escalation 2 reason string nullable
+field Escalation 1 by string required
+field Escalation 2 reason string required
 field Escalation 3 target EscalationTarget
 field Escalation 190 cause HandOverReason optional nullable
 field ArticleReference 1 id string required
@@ -402,17 +402,17 @@ field Case 1 id case
 field Case 330 number uint64
 field Case 420 url string nullable
 field Case 2 version uint64
-field Case 3 status CaseStatus nullable
-field Case 4 title string nullable
+field Case 3 status CaseStatus required
+field Case 4 title string required
 field Case 5 requester Requester
-field Case 6 channel Channel nullable
+field Case 6 channel Channel required
 field Case 7 channel_info map
 field Case 8 created_at time
 field Case 9 updated_at time
 field Case 10 owner string nullable
 field Case 11 queue string nullable
 field Case 12 team string nullable
-field Case 13 priority Priority nullable
+field Case 13 priority Priority required
 field Case 14 tags string list
 field Case 15 fields map
 field Case 16 links CaseLink list
@@ -456,24 +456,24 @@ field Case 140 is_merged bool
 field Case 150 scheduled_reply ScheduledReply optional nullable
 field Case 340 is_unverified bool
 field Case 240 mentions Mention list
-field Mention 1 name string nullable
-field Mention 2 by string nullable
+field Mention 1 name string required
+field Mention 2 by string required
 field Mention 3 entry uint64
 field Mention 4 at time
 field ScheduledReply 1 entry uint64
-field ScheduledReply 2 author string nullable
+field ScheduledReply 2 author string required
 field ScheduledReply 3 send_at time
 field ScheduledReply 4 is_draft bool
 field ScheduledReply 5 hold_reason HoldReason nullable
 field ScheduledReply 6 resolves bool
 field ScheduledReply 7 keep_open bool
 field ScheduledReply 8 message Entry optional nullable
-field LiveChat 1 widget string nullable
+field LiveChat 1 widget string required
 field LiveChat 2 is_live bool
 field LiveChat 3 seen_through uint64
 field LiveChat 4 has_left bool
 field LiveChat 340 has_address bool
-field PhoneCall 1 id string nullable
+field PhoneCall 1 id string required
 field PhoneCall 2 is_outbound bool
 field PhoneCall 3 state CallState nullable
 field PhoneCall 4 started_at time
@@ -482,12 +482,12 @@ field PhoneCall 6 ended_at time nullable
 field PhoneCall 7 agent string nullable
 field PhoneCall 8 answering_number string nullable
 field PhoneCall 9 has_voicemail bool
-field HelpCall 1 reason HelpReason nullable
+field HelpCall 1 reason HelpReason required
 field HelpCall 2 since time
-field Draft 1 text string nullable
-field Draft 2 by string nullable
+field Draft 1 text string required
+field Draft 2 by string required
 field Draft 3 at time
-field LastMessage 1 text string nullable
+field LastMessage 1 text string required
 field LastMessage 2 from string nullable
 field LastMessage 3 customers bool
 field LastMessage 4 at time
@@ -499,8 +499,8 @@ field Delivery 4 problem string nullable
 field Delivery 5 case_id case
 field Delivery 6 since time
 field Delivery 7 copy uint32
-field Attachment 1 file_name string nullable
-field Attachment 2 media_type string nullable
+field Attachment 1 file_name string required
+field Attachment 2 media_type string required
 field Attachment 3 byte_count uint64
 field Attachment 4 sha256 hex nullable
 field Attachment 145 is_redacted bool
@@ -512,12 +512,12 @@ field Author 4 email string nullable
 field Author 5 by_link bool
 field Entry 1 number uint64
 field Entry 2 version uint64
-field Entry 3 kind EntryKind nullable
+field Entry 3 kind EntryKind required
 field Entry 4 at time
 field Entry 420 author Author
 field Entry 7 action string nullable
 field Entry 8 staff_only bool
-field Entry 9 text string nullable
+field Entry 9 text string required
 field Entry 205 plain_text string optional nullable
 field Entry 10 field string nullable
 field Entry 11 old_value string nullable
@@ -546,13 +546,13 @@ field Entry 190 articles ArticleUse optional nullable
 field Entry 340 is_unverified bool
 field Entry 191 hand_over HandOverReason nullable
 field Entry 330 other_number uint64 nullable
-field ChatLine 1 at time
-field ChatLine 2 name string nullable
+field ChatLine 1 at time nullable
+field ChatLine 2 name string required
 field ChatLine 3 role Role nullable
-field ChatLine 4 text string nullable
+field ChatLine 4 text string required
 field Receipt 1 case_id case
 field Receipt 2 version uint64
-field Receipt 3 status CaseStatus nullable
+field Receipt 3 status CaseStatus required
 field Receipt 4 owner string nullable
 field Receipt 5 at time
 field Receipt 6 idempotency_key string nullable
@@ -585,7 +585,7 @@ field BackupDrill 5 problem string nullable
 field BackupDrill 6 found_damage bool
 field BackupDrill 7 completed string nullable
 field BackupProblem 1 node uint64
-field BackupProblem 2 reason string nullable
+field BackupProblem 2 reason string required
 field BackupStatus 1 target BackupTarget optional nullable
 field BackupStatus 2 encrypted bool
 field BackupStatus 3 keep_ms int64
@@ -679,14 +679,14 @@ field DirectoryChange 2 at time
 field DirectoryChange 3 by string nullable
 field DirectoryChange 4 role Role nullable
 field DirectoryChange 5 origin string nullable
-field DirectoryChange 6 subject string nullable
+field DirectoryChange 6 subject string required
 field DirectoryChange 7 name string nullable
 field DirectoryChange 8 fields FieldChange list
 field DirectoryChange 9 removed bool
 field DirectoryChange 75 added bool
 field DirectoryChange 76 display_name string nullable
 field DirectoryChange 77 token Token optional nullable
-field FieldChange 1 name string nullable
+field FieldChange 1 name string required
 field FieldChange 2 before string nullable
 field FieldChange 3 after string nullable
 field VerifyChangesResponse 1 count uint64
@@ -790,11 +790,11 @@ field NewSigningKeyRequest 1 widget string required
 field NewSigningKeyResponse 1 key string nullable
 field BoardResponse 1 agents BoardAgent list
 field BoardResponse 2 lines BoardLine list
-field BoardAgent 1 name string nullable
+field BoardAgent 1 name string required
 field BoardAgent 2 presence Presence nullable
 field BoardAgent 3 in_hand uint32
 field BoardAgent 4 maximum uint32
-field BoardLine 1 queue string nullable
+field BoardLine 1 queue string required
 field BoardLine 2 team string nullable
 field BoardLine 3 waiting uint32
 field BoardLine 4 oldest_at time nullable
@@ -811,7 +811,7 @@ field IssueTokenRequest 2 principal string required
 field IssueTokenRequest 3 lifetime string nullable
 field IssueTokenRequest 4 signs_in_once bool
 field IssueTokenRequest 5 name string nullable
-field IssueTokenResponse 1 token_id string nullable
+field IssueTokenResponse 1 token_id string required
 field IssueTokenResponse 2 secret string nullable
 field IssueTokenResponse 3 expires_at time nullable
 field InviteRequest 1 name string required
@@ -827,12 +827,12 @@ field SignInResponse 1 secret string nullable
 field SignInResponse 2 expires_at time nullable
 field SignOutRequest 1 idempotency_key string nullable
 field RotateTokenKeyRequest 1 idempotency_key string nullable
-field Token 1 token_id string nullable
-field Token 2 principal string nullable
+field Token 1 token_id string required
+field Token 2 principal string required
 field Token 3 created_at time
 field Token 4 expires_at time nullable
 field Token 5 revoked bool
-field Token 6 kind TokenKind nullable
+field Token 6 kind TokenKind required
 field Token 7 name string nullable
 field ListTokensResponse 1 tokens Token list
 field ListTokensResponse 2 more bool
@@ -882,7 +882,7 @@ field TestTriggerRequest 1 trigger Trigger required
 field TestTriggerResponse 1 matches TriggerMatch list
 field TestTriggerResponse 2 tested uint32
 field TriggerMatch 1 case_id case
-field TriggerMatch 2 title string nullable
+field TriggerMatch 2 title string required
 field TriggerMatch 3 from string nullable
 field TriggerMatch 4 created_at time
 field TriggerMatch 5 number uint64
@@ -927,7 +927,7 @@ field PutWebhookRequest 4 directory_version uint64
 field WebhookRequest 1 name string required
 field WebhookSecretRequest 1 name string required
 field WebhookSecretRequest 2 renew bool
-field WebhookSecretResponse 1 secret string nullable
+field WebhookSecretResponse 1 secret string required
 field TestWebhookResponse 1 delivery WebhookDelivery
 field WebhookDeliveries 1 latest WebhookDelivery list
 field WebhookDeliveries 2 failing WebhookDelivery list
@@ -946,8 +946,8 @@ field ReportRequest 8 agent string nullable
 field ReportRequest 9 channel Channel nullable
 field ReportRequest 10 tag string nullable
 field ReportRequest 11 series_by FigurePart list
-field CaseReport 1 first_day string nullable
-field CaseReport 2 last_day string nullable
+field CaseReport 1 first_day string required
+field CaseReport 2 last_day string required
 field CaseReport 3 zone string nullable
 field CaseReport 4 interval ReportInterval nullable
 field CaseReport 5 total Figures
@@ -1018,7 +1018,7 @@ field CountedCase 15 rating uint32 nullable
 field CountedCase 16 comment string nullable
 field CountedCase 17 duration_ms uint64 optional nullable
 field CountedCase 18 business_ms uint64 optional nullable
-field Customer 1 id string nullable
+field Customer 1 id string required
 field Customer 2 version uint64
 field Customer 3 name string nullable
 field Customer 4 company string nullable
@@ -1030,14 +1030,14 @@ field Customer 9 notes CustomerNote list
 field Customer 10 merges CustomerMerge list
 field Customer 11 crm_link string nullable
 field Customer 350 history CustomerEvent list
-field CustomerEvent 1 field string nullable
+field CustomerEvent 1 field string required
 field CustomerEvent 2 from string nullable
 field CustomerEvent 3 to string nullable
 field CustomerEvent 4 by string nullable
 field CustomerEvent 5 by_name string nullable
 field CustomerEvent 6 at time
 field CustomerNote 1 number uint64
-field CustomerNote 2 text string nullable
+field CustomerNote 2 text string required
 field CustomerNote 3 by string nullable
 field CustomerNote 4 by_name string nullable
 field CustomerNote 5 at time
@@ -1087,7 +1087,7 @@ field MergeCustomersRequest 3 other string required
 field UndoCustomerMergeRequest 1 idempotency_key string nullable
 field UndoCustomerMergeRequest 2 customer string required
 field UndoCustomerMergeRequest 3 number uint64
-field CustomerReceipt 1 id string nullable
+field CustomerReceipt 1 id string required
 field CustomerReceipt 2 version uint64
 field EraseCustomerRequest 1 customer string required
 field EraseCustomerRequest 2 reason string nullable
@@ -1123,7 +1123,7 @@ field Passage 4 parts TextRun list
 field Passage 5 is_note bool
 field Passage 400 text string required
 field Passage 401 matches string list
-field TextRun 1 text string nullable
+field TextRun 1 text string required
 field TextRun 2 is_match bool
 field CreateRequest 1 idempotency_key string nullable
 field CreateRequest 2 title string nullable
@@ -1280,9 +1280,9 @@ field EmailPreview 1 from_name string nullable
 field EmailPreview 2 from_address string nullable
 field EmailPreview 3 to_name string nullable
 field EmailPreview 4 to_address string nullable
-field EmailPreview 5 subject string nullable
-field EmailPreview 6 text string nullable
-field EmailPreview 7 html string nullable
+field EmailPreview 5 subject string required
+field EmailPreview 6 text string required
+field EmailPreview 7 html string required
 field EmailPreview 8 attachments Attachment list
 field LookersResponse 1 names string list
 field ListResponse 1 cases Case list
@@ -1371,7 +1371,7 @@ field UploadRequest 1 case_id case nullable
 field UploadRequest 2 create_key string nullable
 field UploadRequest 3 file_name string required
 field UploadRequest 4 content bytes required
-field UploadResponse 1 token string nullable
+field UploadResponse 1 token string required
 field GetFileRequest 1 case_id case required
 field GetFileRequest 2 entry uint64 required
 field GetFileRequest 3 attachment uint32 required
@@ -1423,7 +1423,7 @@ field TestMailboxRequest 3 key string required
 field TestMailboxResponse 1 steps TestStep list
 field TestMailboxResponse 2 problem string nullable
 field TestMailboxResponse 3 done bool
-field TestStep 1 name string nullable
+field TestStep 1 name string required
 field TestStep 2 milliseconds uint32
 field WelcomeResponse 1 company string nullable
 field WelcomeResponse 2 emails_links bool
@@ -1455,8 +1455,8 @@ field Suggestions 1 articles Suggestion list
 field Suggestions 3 scoring Scoring nullable
 field Suggestions 5 question string nullable
 field Suggestions 6 article_count uint32
-field Suggestion 1 id string nullable
-field Suggestion 2 title string nullable
+field Suggestion 1 id string required
+field Suggestion 2 title string required
 field Suggestion 3 version uint64
 field Suggestion 4 language string nullable
 field Suggestion 5 is_public bool
@@ -1479,21 +1479,21 @@ field QuestionOutcome 3 is_offered bool
 field DraftRequest 1 case_id case required
 field DraftRequest 2 articles string list
 field SummarizeRequest 1 case_id case required
-field ModelText 1 text string nullable
+field ModelText 1 text string required
 field ModelText 2 parts TextPart list
 field ModelText 3 sources DraftSource list
 field ModelText 4 next_step_parts TextPart list
 field ModelText 400 next_step string nullable
 field ModelText 401 unsupported string list
-field TextPart 1 text string nullable
+field TextPart 1 text string required
 field TextPart 2 is_unsupported bool
 field TextPart 3 source uint32 nullable
 field DraftSource 1 number uint32
-field DraftSource 2 id string nullable
-field DraftSource 3 title string nullable
+field DraftSource 2 id string required
+field DraftSource 3 title string required
 field DraftSource 4 version uint64
 field TestEndpointsResponse 1 endpoints EndpointTest list
-field EndpointTest 1 setting string nullable
+field EndpointTest 1 setting string required
 field EndpointTest 2 error string nullable
 field EndpointTest 3 milliseconds uint32
 field AssistantReportRequest 1 days uint32
@@ -1517,7 +1517,7 @@ field AssistantReport 18 sample_count uint32
 field AssistantReport 370 acknowledged uint64
 field HandOverCount 1 reason HandOverReason nullable
 field HandOverCount 2 count uint64
-field ArticleCounts 1 id string nullable
+field ArticleCounts 1 id string required
 field ArticleCounts 2 title string nullable
 field ArticleCounts 3 answered uint64
 field ArticleCounts 4 resolved uint64
@@ -1539,13 +1539,13 @@ field OpenQuestionsResponse 3 next_page_token string nullable
 field QuestionGroup 1 questions OpenQuestion list
 field OpenQuestion 1 case_id case
 field OpenQuestion 2 entry uint64
-field OpenQuestion 3 text string nullable
+field OpenQuestion 3 text string required
 field OpenQuestion 4 at time
 field OpenQuestion 5 was_answered bool
 field NodeStatus 1 node_id uint64
-field NodeStatus 2 address string nullable
+field NodeStatus 2 address string required
 field NodeStatus 3 alive bool
-field NodeStatus 4 peer_address string nullable
+field NodeStatus 4 peer_address string required
 field NodeStatus 5 version_known uint32
 field NodeStatus 6 drained bool
 field NodeStatus 7 leaving bool
@@ -1561,13 +1561,13 @@ field GroupStatus 9 cases_by_status uint64 list
 field GroupStatus 10 voters uint64 list
 field GroupStatus 11 learners uint64 list
 field GroupStatus 12 held bool
-field StatusResponse 1 cluster_id string nullable
+field StatusResponse 1 cluster_id string required
 field StatusResponse 2 node_id uint64
 field StatusResponse 3 nodes NodeStatus list
 field StatusResponse 4 groups GroupStatus list
 field StatusResponse 5 coordinator uint64 nullable
 field StatusResponse 6 incarnation uint64
-field StatusResponse 7 version string nullable
+field StatusResponse 7 version string required
 field StatusResponse 8 shard_count uint32
 field StatusResponse 9 directory_version uint64
 field StatusResponse 10 log_bytes uint64
@@ -1583,10 +1583,10 @@ field ClockStep 4 machine_time time
 field JudgeClockRequest 1 right bool
 field JudgeClockRequest 2 ahead_ms int64 required
 field JudgeClockResponse 1 time time
-field Setting 1 name string nullable
-field Setting 2 value string nullable
-field Setting 3 default_value string nullable
-field Setting 4 description string nullable
+field Setting 1 name string required
+field Setting 2 value string required
+field Setting 3 default_value string required
+field Setting 4 description string required
 field GetSettingsResponse 1 settings Setting list
 field SetSettingRequest 1 idempotency_key string nullable
 field SetSettingRequest 2 name string required
@@ -1668,11 +1668,11 @@ field PublicArticles 3 language string nullable
 field PublicArticles 4 widget string nullable
 field PublicArticles 6 email string nullable
 field PublicArticles 232 brand Brand
-field PublicArticle 1 id string nullable
-field PublicArticle 2 title string nullable
+field PublicArticle 1 id string required
+field PublicArticle 2 title string required
 field PublicArticle 3 language string nullable
 field PublicArticle 4 excerpt string nullable
-field PublicArticle 5 text string nullable
+field PublicArticle 5 text string required
 field PublicArticle 6 is_sample bool
 field SubmitRequest 1 mail bytes optional nullable oneof=contact
 field SubmitRequest 2 chat bytes optional nullable oneof=contact
@@ -1689,7 +1689,7 @@ field RefusedRequest 1 page_size uint32
 field RefusedRequest 2 page_token string nullable
 field RefusedMail 1 at time
 field RefusedMail 2 from string nullable
-field RefusedMail 3 reason string nullable
+field RefusedMail 3 reason string required
 field RefusedResponse 1 mails RefusedMail list
 field RefusedResponse 2 next_page_token string nullable
 field SamplesRequest 1 idempotency_key string nullable
@@ -1725,7 +1725,7 @@ field AddQuestionRequest 3 question string required
 field ArticleReceipt 1 version uint64
 field DescribeWidgetRequest 1 widget string required
 field DescribeWidgetRequest 2 identity string nullable
-field WidgetFacts 1 name string nullable
+field WidgetFacts 1 name string required
 field WidgetFacts 2 company string nullable
 field WidgetFacts 232 brand Brand
 field WidgetFacts 4 greeting string nullable
