@@ -28,6 +28,7 @@ extension Language {
         case .admin: self("Admin")
         case .system: self("System")
         case .intake: self("Channel")
+        case .integration: self("Integration")
         case nil: ""
         }
     }

@@ -81,6 +81,14 @@ private struct Turn: Equatable {
         }
     }
 
+    @Test func theCustomersWordsFromAnIntegrationGetArticles() async throws {
+        try await withAgent { _, node, outbox in
+            _ = try await CRM(node).create(["message": .string(fuse.question)])
+            let email = try await outbox.email { $0.recipient == "ann@kund.example" }
+            check(email.text, has: fuse.title)
+        }
+    }
+
     @Test func anEmailGetsArticlesInItsOneAcknowledgementAndStaysTheTeams() async throws {
         try await withAgent { centre, node, outbox in
             let id = try await centre.ask("ann", "\(dark), and it smells burnt")

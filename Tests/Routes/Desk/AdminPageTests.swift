@@ -11,7 +11,8 @@ import Testing
             try await mia.visit("/settings/api-tokens")
             try await mia.submit(["name": "Shop CRM"])
             let crm = node.client(try mia.find("#secret").value)
-            check(try await node.call("Directory/Me", [:], as: crm)["name"], is: "shop-crm")
+            let me = try await node.call("Directory/Me", [:], as: crm)
+            check(me.pick("name", "role"), is: ["shop-crm", "integration"])
 
             try await mia.click("Webhooks")
             try await mia.click("Add webhook")

@@ -89,10 +89,14 @@ import Testing
             }
             check(try await node.ctl("search status-2:sent", as: office.sam).text, lacks: id)
             try await node.ctl("field remove refund")
-            try await node.ctl("case update \(id) --field 'crm=any text'", as: office.sam)
+            try await node.ctl(
+                "case update \(id) --field 'crm=any text'",
+                as: office.sam,
+                refuses: "there is no custom field"
+            )
             check(
                 try await office.shown(id)["fields"],
-                is: ["crm": "any text", "refund": "1250.50", "status-2": "Returned, unopened"]
+                is: ["refund": "1250.50", "status-2": "Returned, unopened"]
             )
             try await sam.visit("/settings/audit")
             sam.see("removed the custom field Refund (€)", in: "main")

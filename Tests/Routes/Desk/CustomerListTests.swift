@@ -47,7 +47,7 @@ import Testing
             try await node.ctl("customer set new@example.com --name Nils", as: office.sam)
             let seller = try await node.add("sid") { $0.teams = ["sales"] }
             let reviewer = try await node.add("rita", .reviewer) { $0.teams = ["support"] }
-            check(try await seller.customers.list().customers.map(\.customer.name), is: ["Nils"])
+            check(try await seller.customers.list().customers.map(\.name), is: ["Nils"])
             check(try await seller.customers.list(matching: "ann").customers.isEmpty)
             check(try await reviewer.customers.list().customers.count, is: 3)
             check(try await reviewer.customers.list(matching: "nils").customers.isEmpty)
@@ -77,14 +77,14 @@ import Testing
             newest[people[4]] = nil
             let expected = newest.sorted { $0.value > $1.value }.map(\.key)
             for size: UInt32 in [1, 3, 50] {
-                var (found, token) = ([ListedCustomer](), "")
+                var (found, token) = ([Customer](), "")
                 repeat {
                     let page = try await sam.customers.list(pageSize: size, pageToken: token)
                     found += page.customers
                     token = page.nextPageToken
                 } while !token.isEmpty
-                check(found.compactMap { $0.customer.addresses.min() }, is: expected)
-                check(found.map(\.caseCount).reduce(0, +), is: 119)
+                check(found.compactMap { $0.addresses.min() }, is: expected)
+                check(found.compactMap(\.caseCount).reduce(0, +), is: 119)
             }
         }
     }

@@ -142,8 +142,7 @@ import Testing
             sam.see("Tick the box", in: "main")
             try await sam.press("Erase this customer", ["Erase this customer for good": "on"])
             sam.see("The customer is erased", in: "main")
-            try await sam.visit("/customers/%2B\(number.dropFirst())")
-            sam.see("0 cases", in: "main")
+            try await sam.visit("/customers/%2B\(number.dropFirst())", status: 404)
             for word in ["Kim", "Bakery", "eleven"] { sam.see(no: word, in: "main") }
         }
     }

@@ -99,8 +99,8 @@ import Testing
             check(restored["skills"], is: ["billing-systems", "fibre"])
             check(restored["phones"], is: ["+46846500401", "201"])
 
-            try await mia.go("AI agents and channels", "Add AI agent or channel")
-            try await mia.submit(["name": "Triage bot"])
+            try await mia.go("Integrations", "Add integration")
+            try await mia.submit(["name": "Triage bot", "role": "ai-agent"])
             let bot = node.client(try mia.find("#secret").value)
             check(try await node.ctl("whoami", as: bot)[0]["name"], is: "triage-bot")
             try await mia.go("Teams", "default")

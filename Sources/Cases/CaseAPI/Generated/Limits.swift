@@ -177,6 +177,7 @@ extension ChangeCustomerRequest {
         try LimitCheck.items(self.removeIdentities.count, "remove_identities", max: 16)
         try LimitCheck.sizes(self.removeIdentities, "remove_identities", max: 320) { $0.utf8.count }
         try LimitCheck.size(self.addNote.utf8.count, "add_note", max: 2000)
+        try LimitCheck.size(self.externalID?.utf8.count ?? 0, "external_id", max: 320)
     }
 }
 
@@ -229,6 +230,7 @@ extension CreateRequest {
         try LimitCheck.sizes(self.copyTo, "copy_to", max: 320) { $0.utf8.count }
         try LimitCheck.items(self.bcc.count, "bcc", max: 20)
         try LimitCheck.sizes(self.bcc, "bcc", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
     }
 }
 
@@ -389,6 +391,7 @@ extension GetCustomerRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+        try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
     }
 }
 
@@ -463,6 +466,7 @@ extension ListCustomersRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.words.utf8.count, "words", max: 256)
         try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+        try LimitCheck.time(self.updatedSinceMs, "updated_since")
     }
 }
 
@@ -491,6 +495,7 @@ extension ListRequest {
         try LimitCheck.time(self.changedSinceMs, "changed_since")
         try LimitCheck.size(self.needsHelpFrom.utf8.count, "needs_help_from", max: 320)
         try LimitCheck.size(self.words.utf8.count, "words", max: 256)
+        try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
     }
 }
 
@@ -838,6 +843,12 @@ extension SavedReply {
     }
 }
 
+extension ReplyAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+    }
+}
+
 extension ReportCasesRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.message(self.report, "report")
@@ -1158,6 +1169,7 @@ extension UpdateAction {
         try LimitCheck.size(self.requesterPhone?.utf8.count ?? 0, "requester_phone", max: 320)
         try LimitCheck.items(self.fields.count, "fields", max: 64)
         try LimitCheck.pairs(self.fields, "fields") { $0.name }
+        try LimitCheck.size(self.externalID?.utf8.count ?? 0, "external_id", max: 320)
     }
 }
 

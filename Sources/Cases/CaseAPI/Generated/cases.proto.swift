@@ -21,10 +21,12 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         internal var send: Bool = false
         internal var copyTo: [String] = []
         internal var bcc: [String] = []
+        internal var externalID: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(440, self.externalID)
             writer.repeated(61, self.bcc)
             writer.repeated(60, self.copyTo)
             writer.plain(14, self.send)
@@ -60,6 +62,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
             self.send = try reader.plain(14)
             self.copyTo = try reader.repeated(60)
             self.bcc = try reader.repeated(61)
+            self.externalID = try reader.plain(440)
         }
     }
 
@@ -93,8 +96,8 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.channelInfo }
         _modify { Box.makeUnique(&box); yield &box.value.channelInfo }
     }
-    /// The first message, at most 262,144 bytes. Required. From staff it is an internal note, unless
-    /// `send` is set.
+    /// The first message. From an integration it is the customer's own: public, and acknowledged as an
+    /// email is. From staff it is an internal note, unless `send` is set.
     public var message: String {
         get { box.value.message }
         _modify { Box.makeUnique(&box); yield &box.value.message }
@@ -114,7 +117,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.tags }
         _modify { Box.makeUnique(&box); yield &box.value.tags }
     }
-    /// At most 64 custom fields. A value must fit its `CustomField`, if there is one.
+    /// The custom fields. Each needs a `CustomField`, which its value must fit.
     public var fields: [NamedValue] {
         get { box.value.fields }
         _modify { Box.makeUnique(&box); yield &box.value.fields }
@@ -152,6 +155,12 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
         get { box.value.bcc }
         _modify { Box.makeUnique(&box); yield &box.value.bcc }
     }
+    /// The case's ID in another system. It need not be unique, so it does not replace `idempotency_key`.
+    /// Staff only.
+    public var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
+    }
 
     public init(
     ) {
@@ -164,7 +173,7 @@ public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable 
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files", 14: "send", 60: "copy_to", 61: "bcc"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "title", 3: "requester", 4: "channel", 5: "channel_info", 6: "message", 7: "queue", 8: "priority", 9: "tags", 10: "fields", 11: "links", 12: "as_owner", 13: "files", 14: "send", 60: "copy_to", 61: "bcc", 440: "external_id"] }
 }
 
 /// One action on a case.
@@ -174,8 +183,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         ///
         /// If no person has accepted the case, you become its owner, even above your case limit. A reply
         /// sets the case to pending, unless the queue or the reply says to keep it open. The email also
-        /// goes to everyone on the customer's Cc list.
-        case comment(TextAction)
+        /// goes to everyone on the customer's Cc list. An integration's reply leaves in the company's name,
+        /// changes neither status nor assignee, and is no first response.
+        case comment(ReplyAction)
         /// Reply to the customer at a later time.
         ///
         /// You become the owner as with a reply now. The customer sees nothing until then. The reply
@@ -558,6 +568,30 @@ public struct EmptyAction: Hashable, Sendable, CallMessage {
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
     }
+}
+
+/// A public message.
+public struct ReplyAction: Hashable, Sendable, CallMessage {
+    /// The text.
+    public var text: String = ""
+    /// If true, an integration hands in the customer's own words, as from an app's inbox or an SMS. They
+    /// act as the customer's reply does, and are not emailed. On a closed case they go to a follow-up
+    /// case, to which the response refers.
+    public var fromCustomer: Bool = false
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.fromCustomer)
+        writer.plain(1, self.text)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.text = try reader.plain(1)
+        self.fromCustomer = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text", 2: "from_customer"] }
 }
 
 /// A reply to send later.
@@ -1009,12 +1043,16 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
     public var requesterPhone: String?
     /// The new priority. Unset leaves it unchanged. Staff only.
     public var priority: Priority?
-    /// The custom fields to set. An empty value removes the field. Staff only.
+    /// The custom fields to set. Each needs a `CustomField`. An empty value removes it. Staff only.
     public var fields: [NamedValue] = []
+    /// The case's ID in another system. It alone can also be changed on a closed or archived case. Staff
+    /// only.
+    public var externalID: String?
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(440, self.externalID)
         writer.repeated(6, self.fields)
         writer.optional(5, self.priority)
         writer.optional(4, self.requesterPhone)
@@ -1030,9 +1068,10 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
         self.requesterPhone = try reader.optional(4)
         self.priority = try reader.known(5)
         self.fields = try reader.repeated(6)
+        self.externalID = try reader.optional(440)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "title", 2: "requester_name", 3: "requester_address", 4: "requester_phone", 5: "priority", 6: "fields"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "title", 2: "requester_name", 3: "requester_address", 4: "requester_phone", 5: "priority", 6: "fields", 440: "external_id"] }
 }
 
 /// Identifies a case.
@@ -1204,10 +1243,12 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var channel: CaseChannel?
         internal var inCall: Bool = false
         internal var mentionsMe: Bool = false
+        internal var externalID: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(440, self.externalID)
             writer.plain(240, self.mentionsMe)
             writer.plain(105, self.inCall)
             writer.optional(70, self.channel)
@@ -1245,6 +1286,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
             self.channel = try reader.known(70)
             self.inCall = try reader.plain(105)
             self.mentionsMe = try reader.plain(240)
+            self.externalID = try reader.plain(440)
         }
     }
 
@@ -1347,6 +1389,11 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.mentionsMe }
         _modify { Box.makeUnique(&box); yield &box.value.mentionsMe }
     }
+    /// Matches only cases with exactly this `Case.external_id`. Staff only. It does not go with a watch.
+    public var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
+    }
 
     public init(
     ) {
@@ -1359,7 +1406,7 @@ public struct ListRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 70: "channel", 105: "in_call", 240: "mentions_me"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "statuses", 2: "queue", 3: "team", 4: "owner", 5: "requester", 6: "tag", 7: "order", 8: "page_size", 9: "page_token", 11: "priorities", 14: "unread", 12: "changed_since", 15: "needs_help_from", 10: "words", 70: "channel", 105: "in_call", 240: "mentions_me", 440: "external_id"] }
 }
 
 /// A request to count cases.

@@ -3,77 +3,195 @@
 import Primitives
 
 /// A person who contacts the help desk, with or without a profile.
-public struct Customer: Hashable, Sendable, CallMessage {
+public struct Customer: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var id: String = ""
+        internal var version: UInt64 = 0
+        internal var name: String = ""
+        internal var company: String = ""
+        internal var language: String = ""
+        internal var identities: [String] = []
+        internal var addresses: [String] = []
+        internal var phones: [String] = []
+        internal var notes: [CustomerNote] = []
+        internal var merges: [CustomerMerge] = []
+        internal var crmLink: String = ""
+        internal var profileName: String = ""
+        internal var history: [CustomerEvent] = []
+        internal var externalID: String = ""
+        internal var createdAtMs: Int64 = 0
+        internal var updatedAtMs: Int64 = 0
+        internal var caseCount: UInt64?
+        internal var lastContactAtMs: Int64 = 0
+        internal var isUnverified: Bool = false
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(445, self.isUnverified)
+            writer.plain(444, self.lastContactAtMs)
+            writer.optional(443, self.caseCount)
+            writer.plain(442, self.updatedAtMs)
+            writer.plain(441, self.createdAtMs)
+            writer.plain(440, self.externalID)
+            writer.repeated(350, self.history)
+            writer.plain(320, self.profileName)
+            writer.plain(11, self.crmLink)
+            writer.repeated(10, self.merges)
+            writer.repeated(9, self.notes)
+            writer.repeated(8, self.phones)
+            writer.repeated(7, self.addresses)
+            writer.repeated(6, self.identities)
+            writer.plain(5, self.language)
+            writer.plain(4, self.company)
+            writer.plain(3, self.name)
+            writer.plain(2, self.version)
+            writer.plain(1, self.id)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.plain(1)
+            self.version = try reader.plain(2)
+            self.name = try reader.plain(3)
+            self.company = try reader.plain(4)
+            self.language = try reader.plain(5)
+            self.identities = try reader.repeated(6)
+            self.addresses = try reader.repeated(7)
+            self.phones = try reader.repeated(8)
+            self.notes = try reader.repeated(9)
+            self.merges = try reader.repeated(10)
+            self.crmLink = try reader.plain(11)
+            self.profileName = try reader.plain(320)
+            self.history = try reader.repeated(350)
+            self.externalID = try reader.plain(440)
+            self.createdAtMs = try reader.plain(441)
+            self.updatedAtMs = try reader.plain(442)
+            self.caseCount = try reader.optional(443)
+            self.lastContactAtMs = try reader.plain(444)
+            self.isUnverified = try reader.plain(445)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// Names the customer in other calls: `profile-` and 13 characters if they have a profile,
     /// otherwise their identity.
-    public var id: String = ""
+    public var id: String {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
     /// The profile's version, which every change increases by one. 0 if there is no profile.
-    public var version: UInt64 = 0
+    public var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// The profile's name, or else the name on the latest case. May be empty.
-    public var name: String = ""
+    public var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
     /// The company. May be empty.
-    public var company: String = ""
+    public var company: String {
+        get { box.value.company }
+        _modify { Box.makeUnique(&box); yield &box.value.company }
+    }
     /// The language as a code, such as `sv` or `pt-BR`. May be empty.
-    public var language: String = ""
+    public var language: String {
+        get { box.value.language }
+        _modify { Box.makeUnique(&box); yield &box.value.language }
+    }
     /// At most 16 identities, spelled as in `Requester.principal`, in the order of their addition.
-    public var identities: [String] = []
+    public var identities: [String] {
+        get { box.value.identities }
+        _modify { Box.makeUnique(&box); yield &box.value.identities }
+    }
     /// The email addresses among the identities.
-    public var addresses: [String] = []
+    public var addresses: [String] {
+        get { box.value.addresses }
+        _modify { Box.makeUnique(&box); yield &box.value.addresses }
+    }
     /// The phone numbers among the identities, in E.164 format.
-    public var phones: [String] = []
+    public var phones: [String] {
+        get { box.value.phones }
+        _modify { Box.makeUnique(&box); yield &box.value.phones }
+    }
     /// The notes of staff, oldest first. `Find` leaves them out.
-    public var notes: [CustomerNote] = []
+    public var notes: [CustomerNote] {
+        get { box.value.notes }
+        _modify { Box.makeUnique(&box); yield &box.value.notes }
+    }
     /// The merges that can be undone, oldest first. `Find` leaves them out.
-    public var merges: [CustomerMerge] = []
+    public var merges: [CustomerMerge] {
+        get { box.value.merges }
+        _modify { Box.makeUnique(&box); yield &box.value.merges }
+    }
     /// The customer's page in the CRM, by the setting `crm-link`. Empty without that setting, or if
     /// the customer lacks a value that it needs.
-    public var crmLink: String = ""
+    public var crmLink: String {
+        get { box.value.crmLink }
+        _modify { Box.makeUnique(&box); yield &box.value.crmLink }
+    }
     /// The name that the profile itself has. Empty if `name` comes from a case.
-    public var profileName: String = ""
+    public var profileName: String {
+        get { box.value.profileName }
+        _modify { Box.makeUnique(&box); yield &box.value.profileName }
+    }
     /// The profile's changes, oldest first: the latest 100, and always those that added its present
     /// identities. Only `Get` returns them.
-    public var history: [CustomerEvent] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(350, self.history)
-        writer.plain(320, self.profileName)
-        writer.plain(11, self.crmLink)
-        writer.repeated(10, self.merges)
-        writer.repeated(9, self.notes)
-        writer.repeated(8, self.phones)
-        writer.repeated(7, self.addresses)
-        writer.repeated(6, self.identities)
-        writer.plain(5, self.language)
-        writer.plain(4, self.company)
-        writer.plain(3, self.name)
-        writer.plain(2, self.version)
-        writer.plain(1, self.id)
+    public var history: [CustomerEvent] {
+        get { box.value.history }
+        _modify { Box.makeUnique(&box); yield &box.value.history }
+    }
+    /// The customer's ID in another system. No two profiles have the same.
+    public var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
+    }
+    /// The time at which the profile was created. Null if there is no profile.
+    package var createdAtMs: Int64 {
+        get { box.value.createdAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.createdAtMs }
+    }
+    /// The time of the profile's last change. Null if there is no profile.
+    package var updatedAtMs: Int64 {
+        get { box.value.updatedAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.updatedAtMs }
+    }
+    /// The number of their cases that the caller may see, apart from deleted ones. Only `List` sets it.
+    public var caseCount: UInt64? {
+        get { box.value.caseCount }
+        _modify { Box.makeUnique(&box); yield &box.value.caseCount }
+    }
+    /// The time of the last message or new case among their newest cases. Only `List` sets it.
+    package var lastContactAtMs: Int64 {
+        get { box.value.lastContactAtMs }
+        _modify { Box.makeUnique(&box); yield &box.value.lastContactAtMs }
+    }
+    /// True if there is no profile, and the email address was only typed in each of their newest cases.
+    /// Only `List` sets it.
+    public var isUnverified: Bool {
+        get { box.value.isUnverified }
+        _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.plain(1)
-        self.version = try reader.plain(2)
-        self.name = try reader.plain(3)
-        self.company = try reader.plain(4)
-        self.language = try reader.plain(5)
-        self.identities = try reader.repeated(6)
-        self.addresses = try reader.repeated(7)
-        self.phones = try reader.repeated(8)
-        self.notes = try reader.repeated(9)
-        self.merges = try reader.repeated(10)
-        self.crmLink = try reader.plain(11)
-        self.profileName = try reader.plain(320)
-        self.history = try reader.repeated(350)
+    public init(
+    ) {
+        box = Box(Fields())
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link", 320: "profile_name", 350: "history"] }
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version", 3: "name", 4: "company", 5: "language", 6: "identities", 7: "addresses", 8: "phones", 9: "notes", 10: "merges", 11: "crm_link", 320: "profile_name", 350: "history", 440: "external_id", 441: "created_at", 442: "updated_at", 443: "case_count", 444: "last_contact_at", 445: "is_unverified"] }
 }
 
 /// A change of a profile.
 public struct CustomerEvent: Hashable, Sendable, CallMessage {
-    /// `profile` for its creation, or `name`, `company`, `language`, `identity`, `note` or `merge`.
+    /// `profile` for its creation, or `name`, `company`, `language`, `external_id`, `identity`, `note` or
+    /// `merge`.
     public var field: String = ""
     /// The earlier value, the removed identity, the removed note's number, or an identity that left
     /// when a merge was undone. `(erased)` stands for the identity of somebody who has been erased.
@@ -184,7 +302,8 @@ public struct CustomerMerge: Hashable, Sendable, CallMessage {
 
 /// Selects a customer and a page of their cases.
 public struct GetCustomerRequest: Hashable, Sendable, CallMessage {
-    /// The customer: an ID, an email address, a phone number, or the ID of one of their cases.
+    /// The customer: an ID, an email address, a phone number, or the ID of one of their cases. Give
+    /// either this or `external_id`.
     public var customer: String = ""
     /// The number of cases, from 1 to 500. 0 selects the default of 50.
     public var pageSize: UInt32 = 0
@@ -192,10 +311,14 @@ public struct GetCustomerRequest: Hashable, Sendable, CallMessage {
     public var pageToken: String = ""
     /// If true, the cases in the trash are listed too. Supervisors only.
     public var withDeleted: Bool = false
+    /// Finds the customer by `Customer.external_id`. That of a profile that was merged away leads to the
+    /// one that took it in.
+    public var externalID: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(440, self.externalID)
         writer.plain(4, self.withDeleted)
         writer.plain(3, self.pageToken)
         writer.plain(2, self.pageSize)
@@ -207,77 +330,42 @@ public struct GetCustomerRequest: Hashable, Sendable, CallMessage {
         self.pageSize = try reader.plain(2)
         self.pageToken = try reader.plain(3)
         self.withDeleted = try reader.plain(4)
+        self.externalID = try reader.plain(440)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "page_size", 3: "page_token", 4: "with_deleted"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "page_size", 3: "page_token", 4: "with_deleted", 440: "external_id"] }
 }
 
 /// A customer and a page of their cases.
-public struct CustomerResponse: Hashable, Sendable, CallMessage, CustomReflectable {
-    struct Fields: Hashable, Sendable {
-        internal var customer: Customer = .init()
-        internal var cases: [Case] = []
-        internal var nextPageToken: String = ""
-        internal var caseCount: UInt64 = 0
-        internal var otherTeamsCaseCount: UInt64 = 0
-
-        internal init() {}
-
-        internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(350, self.otherTeamsCaseCount)
-            writer.plain(4, self.caseCount)
-            writer.plain(3, self.nextPageToken)
-            writer.repeated(2, self.cases)
-            writer.unlessEmpty(1, self.customer)
-        }
-
-        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            if let value: Customer = try reader.optional(1) { self.customer = value }
-            self.cases = try reader.repeated(2)
-            self.nextPageToken = try reader.plain(3)
-            self.caseCount = try reader.plain(4)
-            self.otherTeamsCaseCount = try reader.plain(350)
-        }
-    }
-
-    var box: Box<Fields>
-
-    /// The customer. An identity that has neither a profile nor a case gives one without a name.
-    public var customer: Customer {
-        get { box.value.customer }
-        _modify { Box.makeUnique(&box); yield &box.value.customer }
-    }
+public struct CustomerResponse: Hashable, Sendable, CallMessage {
+    /// The customer.
+    public var customer: Customer = .init()
     /// Active cases, newest first, followed by ended ones. Only those that the caller may see.
-    public var cases: [Case] {
-        get { box.value.cases }
-        _modify { Box.makeUnique(&box); yield &box.value.cases }
-    }
+    public var cases: [Case] = []
     /// The token for the next page. Empty at the end of the list.
-    public var nextPageToken: String {
-        get { box.value.nextPageToken }
-        _modify { Box.makeUnique(&box); yield &box.value.nextPageToken }
-    }
+    public var nextPageToken: String = ""
     /// The number of cases on all pages.
-    public var caseCount: UInt64 {
-        get { box.value.caseCount }
-        _modify { Box.makeUnique(&box); yield &box.value.caseCount }
-    }
+    public var caseCount: UInt64 = 0
     /// The number of further cases, which belong to other teams. For agents only.
-    public var otherTeamsCaseCount: UInt64 {
-        get { box.value.otherTeamsCaseCount }
-        _modify { Box.makeUnique(&box); yield &box.value.otherTeamsCaseCount }
+    public var otherTeamsCaseCount: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(350, self.otherTeamsCaseCount)
+        writer.plain(4, self.caseCount)
+        writer.plain(3, self.nextPageToken)
+        writer.repeated(2, self.cases)
+        writer.unlessEmpty(1, self.customer)
     }
 
-    public init(
-    ) {
-        box = Box(Fields())
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: Customer = try reader.optional(1) { self.customer = value }
+        self.cases = try reader.repeated(2)
+        self.nextPageToken = try reader.plain(3)
+        self.caseCount = try reader.plain(4)
+        self.otherTeamsCaseCount = try reader.plain(350)
     }
-
-    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
-    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
-    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
-    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "cases", 3: "next_page_token", 4: "case_count", 350: "other_teams_case_count"] }
 }
@@ -340,14 +428,18 @@ public struct ListCustomersRequest: Hashable, Sendable, CallMessage {
     /// If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
     /// page.
     public var words: String = ""
-    /// The number of customers, from 1 to 50. 0 selects the default of 50.
+    /// The number of customers, from 1 to 100. The default is 50.
     public var pageSize: UInt32 = 0
     /// The token from the previous page.
     public var pageToken: String = ""
+    /// If set, lists only the profiles that were created or changed at or after this time, the oldest
+    /// change first. It does not go with a search.
+    package var updatedSinceMs: Int64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(440, self.updatedSinceMs)
         writer.plain(3, self.pageToken)
         writer.plain(2, self.pageSize)
         writer.plain(1, self.words)
@@ -357,16 +449,18 @@ public struct ListCustomersRequest: Hashable, Sendable, CallMessage {
         self.words = try reader.plain(1)
         self.pageSize = try reader.plain(2)
         self.pageToken = try reader.plain(3)
+        self.updatedSinceMs = try reader.plain(440)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "page_size", 3: "page_token"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "page_size", 3: "page_token", 440: "updated_since"] }
 }
 
-/// A page of customers. Nobody is listed twice, but a customer whose new case arrives between two
-/// calls moves to the first page.
+/// A page of customers. A customer whose new case arrives between two calls moves to the first page.
+/// With `updated_since`, a profile that changes between two calls comes again on the last page.
 public struct ListCustomersResponse: Hashable, Sendable, CallMessage {
-    /// The customers. A page before the last may have fewer than were asked for.
-    public var customers: [ListedCustomer] = []
+    /// The customers, without notes, merges and history. A page before the last may have fewer than
+    /// were asked for.
+    public var customers: [Customer] = []
     /// The token for the next page. Empty at the end of the list.
     public var nextPageToken: String = ""
 
@@ -383,68 +477,6 @@ public struct ListCustomersResponse: Hashable, Sendable, CallMessage {
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customers", 2: "next_page_token"] }
-}
-
-/// A customer in a list.
-public struct ListedCustomer: Hashable, Sendable, CallMessage, CustomReflectable {
-    struct Fields: Hashable, Sendable {
-        internal var customer: Customer = .init()
-        internal var caseCount: UInt64 = 0
-        internal var lastContactAtMs: Int64 = 0
-        internal var isUnverified: Bool = false
-
-        internal init() {}
-
-        internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(4, self.isUnverified)
-            writer.plain(3, self.lastContactAtMs)
-            writer.plain(2, self.caseCount)
-            writer.unlessEmpty(1, self.customer)
-        }
-
-        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-            if let value: Customer = try reader.optional(1) { self.customer = value }
-            self.caseCount = try reader.plain(2)
-            self.lastContactAtMs = try reader.plain(3)
-            self.isUnverified = try reader.plain(4)
-        }
-    }
-
-    var box: Box<Fields>
-
-    /// The customer, without notes, merges and history.
-    public var customer: Customer {
-        get { box.value.customer }
-        _modify { Box.makeUnique(&box); yield &box.value.customer }
-    }
-    /// The number of their cases that the caller may see, apart from deleted ones.
-    public var caseCount: UInt64 {
-        get { box.value.caseCount }
-        _modify { Box.makeUnique(&box); yield &box.value.caseCount }
-    }
-    /// The time of the last message or new case among their newest cases. 0 if they have none.
-    package var lastContactAtMs: Int64 {
-        get { box.value.lastContactAtMs }
-        _modify { Box.makeUnique(&box); yield &box.value.lastContactAtMs }
-    }
-    /// True if there is no profile, and the address was only typed in each of their newest cases.
-    public var isUnverified: Bool {
-        get { box.value.isUnverified }
-        _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
-    }
-
-    public init(
-    ) {
-        box = Box(Fields())
-    }
-
-    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
-    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
-    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
-    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
-
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "case_count", 3: "last_contact_at", 4: "is_unverified"] }
 }
 
 /// Changes to a profile. They take effect together or not at all. Absent fields stay unchanged.
@@ -471,10 +503,14 @@ public struct ChangeCustomerRequest: Hashable, Sendable, CallMessage {
     public var addNote: String = ""
     /// The number of a note to remove, or 0. To edit a note, remove it and add the new text.
     public var removeNote: UInt64 = 0
+    /// The customer's ID in another system. One that another profile has is refused with the kind
+    /// `other-customer`.
+    public var externalID: String?
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(440, self.externalID)
         writer.plain(10, self.removeNote)
         writer.plain(9, self.addNote)
         writer.repeated(8, self.removeIdentities)
@@ -498,9 +534,10 @@ public struct ChangeCustomerRequest: Hashable, Sendable, CallMessage {
         self.removeIdentities = try reader.repeated(8)
         self.addNote = try reader.plain(9)
         self.removeNote = try reader.plain(10)
+        self.externalID = try reader.optional(440)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "customer", 3: "expected_version", 4: "name", 5: "company", 6: "language", 7: "add_identities", 8: "remove_identities", 9: "add_note", 10: "remove_note"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "customer", 3: "expected_version", 4: "name", 5: "company", 6: "language", 7: "add_identities", 8: "remove_identities", 9: "add_note", 10: "remove_note", 440: "external_id"] }
 }
 
 /// Two customers who are the same person.

@@ -231,8 +231,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.name }
         _modify { Box.makeUnique(&box); yield &box.value.name }
     }
-    /// The principal's role: agent, supervisor, reviewer, AI agent, admin, intake or requester.
-    /// Required.
+    /// The principal's role: any but `system`.
     public var role: Role? {
         get { box.value.role }
         _modify { Box.makeUnique(&box); yield &box.value.role }
@@ -242,7 +241,7 @@ public struct Principal: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.displayName }
         _modify { Box.makeUnique(&box); yield &box.value.displayName }
     }
-    /// A human's teams.
+    /// The teams of a person or an integration. An integration without teams reaches all of them.
     public var teams: [String] {
         get { box.value.teams }
         _modify { Box.makeUnique(&box); yield &box.value.teams }

@@ -66,6 +66,9 @@ public enum Role: UInt8, ProtoEnumeration {
     case system = 7
     /// A program that submits incoming mails, chats or calls.
     case intake = 8
+    /// Another system, such as a CRM, that reads and changes the cases of its teams, or of all teams if
+    /// it has none. It is never an assignee, and can't resolve, close, delete, redact or erase.
+    case integration = 9
 
     public var label: String {
         switch self {
@@ -77,6 +80,7 @@ public enum Role: UInt8, ProtoEnumeration {
         case .admin: "admin"
         case .system: "system"
         case .intake: "intake"
+        case .integration: "integration"
         }
     }
 }
@@ -1134,10 +1138,12 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var scheduledReply: ScheduledReply?
         internal var isUnverified: Bool = false
         internal var mentions: [Mention] = []
+        internal var externalID: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(440, self.externalID)
             writer.plain(420, self.url)
             writer.plain(340, self.isUnverified)
             writer.plain(330, self.number)
@@ -1263,6 +1269,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
             self.number = try reader.plain(330)
             self.isUnverified = try reader.plain(340)
             self.url = try reader.plain(420)
+            self.externalID = try reader.plain(440)
         }
     }
 
@@ -1600,6 +1607,11 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.mentions }
         _modify { Box.makeUnique(&box); yield &box.value.mentions }
     }
+    /// The case's ID in another system. Several cases may have the same. Staff only.
+    public var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
+    }
 
     public init(
     ) {
@@ -1612,7 +1624,7 @@ public struct Case: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 420: "url", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 340: "is_unverified", 240: "mentions"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 330: "number", 420: "url", 2: "version", 3: "status", 4: "title", 5: "requester", 6: "channel", 7: "channel_info", 8: "created_at", 9: "updated_at", 10: "owner", 11: "queue", 12: "team", 13: "priority", 14: "tags", 15: "fields", 16: "links", 17: "escalation", 18: "parked_reason", 19: "external_wait", 34: "waits_for_customer", 20: "resolved_at", 21: "due_at", 22: "closed_at", 23: "archived_at", 24: "reopen_count", 25: "survey", 26: "entry_count", 27: "first_response_at", 28: "deliveries", 29: "last_message", 30: "actions", 31: "answers_to", 45: "no_way", 46: "unread", 44: "copies", 32: "answer_due", 33: "solution_due", 320: "ranked_at", 40: "queued_at", 42: "turn", 54: "help_calls", 41: "draft", 50: "no_answer", 310: "is_rejected", 55: "senders", 56: "review", 70: "stage", 71: "owner_name", 80: "is_sample", 81: "spam", 90: "visitor", 95: "chat", 105: "call", 106: "call_count", 107: "needs_call_back", 140: "is_merged", 150: "scheduled_reply", 340: "is_unverified", 240: "mentions", 440: "external_id"] }
 
     /// 12 characters of Crockford base 32 and a check character.
     public var id: CaseID {
@@ -2065,10 +2077,14 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var isUnverified: Bool = false
         internal var handOver: HandOverReason?
         internal var otherNumber: CaseNumber = 0
+        internal var via: String = ""
+        internal var viaName: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(441, self.viaName)
+            writer.plain(440, self.via)
             writer.repeated(431, self.notMentioned)
             writer.repeated(430, self.mentioned)
             writer.optional(429, self.isReply)
@@ -2146,6 +2162,8 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
             self.isReply = try reader.optional(429)
             self.mentioned = try reader.repeated(430)
             self.notMentioned = try reader.repeated(431)
+            self.via = try reader.plain(440)
+            self.viaName = try reader.plain(441)
         }
     }
 
@@ -2349,6 +2367,16 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.otherNumber }
         _modify { Box.makeUnique(&box); yield &box.value.otherNumber }
     }
+    /// The user name of the integration that handed in the customer's message. Staff only.
+    public var via: String {
+        get { box.value.via }
+        _modify { Box.makeUnique(&box); yield &box.value.via }
+    }
+    /// That integration's display name.
+    public var viaName: String {
+        get { box.value.viaName }
+        _modify { Box.makeUnique(&box); yield &box.value.viaName }
+    }
 
     public init(
     ) {
@@ -2361,7 +2389,7 @@ public struct CaseEntry: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 420: "author", 6: "role", 7: "action", 8: "staff_only", 9: "text", 205: "plain_text", 10: "field", 11: "old_value", 12: "new_value", 421: "entry", 422: "attachment", 13: "attachments", 423: "channel", 424: "message_id", 425: "to", 426: "cc", 427: "bcc", 428: "sender_verified", 429: "is_reply", 430: "mentioned", 431: "not_mentioned", 14: "interaction", 15: "has_raw", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "number", 2: "version", 3: "kind", 4: "at", 420: "author", 6: "role", 7: "action", 8: "staff_only", 9: "text", 205: "plain_text", 10: "field", 11: "old_value", 12: "new_value", 421: "entry", 422: "attachment", 13: "attachments", 423: "channel", 424: "message_id", 425: "to", 426: "cc", 427: "bcc", 428: "sender_verified", 429: "is_reply", 430: "mentioned", 431: "not_mentioned", 14: "interaction", 15: "has_raw", 26: "chat", 27: "html", 28: "arrived_at", 95: "reply_state", 105: "call", 145: "is_redacted", 190: "articles", 340: "is_unverified", 191: "hand_over", 330: "other_number", 440: "via", 441: "via_name"] }
 }
 
 /// A line of a chat.

@@ -1070,7 +1070,8 @@ package struct DirectoryEntry: Hashable, Sendable, ProtoMessage {
     package var role: Role
     /// The display name. May be empty.
     package var title: String
-    /// The teams of an agent, supervisor or reviewer, sorted and unique. Empty for other roles.
+    /// The teams of an agent, supervisor, reviewer or integration, sorted and unique. Empty for other
+    /// roles, and for an integration of all teams.
     package var teams: [TeamID]
     /// The queues of an AI agent, sorted and unique. Empty for other roles.
     package var queues: [QueueID]

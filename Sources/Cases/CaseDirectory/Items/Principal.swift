@@ -26,7 +26,7 @@ extension DirectoryEntry: DirectoryItem {
             throw .invalid(field: "principal.role", reason: "is the coordinator's own")
         }
         for (field, isAllowed) in [
-            ("principal.teams", teams.isEmpty || role.hasTeams),
+            ("principal.teams", teams.isEmpty || role.hasTeams || role == .integration),
             ("principal.queues", queues.isEmpty || role == .aiAgent),
             ("principal.contacts", contacts.isEmpty || role == .requester),
             ("principal.skills", skills.isEmpty || role.mayOwn),

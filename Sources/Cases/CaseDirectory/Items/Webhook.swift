@@ -93,7 +93,7 @@ extension SystemState {
             return Actor(id: PrincipalID(""), role: .supervisor)
         }
         return actor(PrincipalID(webhook.principal)).flatMap {
-            $0.role.isStaff || $0.role == .reviewer ? $0 : nil
+            $0.role.readsCases ? $0 : nil
         }
     }
 

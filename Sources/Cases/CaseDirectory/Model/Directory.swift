@@ -11,7 +11,7 @@ extension DirectoryEntry {
 extension Role {
     /// True if a principal with this role may own cases.
     package var mayOwn: Bool { self == .agent || self == .supervisor || self == .aiAgent }
-    /// True if a principal with this role is explicitly assigned to teams.
+    /// True for the people who are explicitly assigned to teams.
     package var hasTeams: Bool { self == .agent || self == .supervisor || self == .reviewer }
 }
 

@@ -142,7 +142,6 @@ extension FindCustomersRequest: APIMessage { package static var messageName: Sub
 extension FindCustomersResponse: APIMessage { package static var messageName: Substring { "FindCustomersResponse" } }
 extension ListCustomersRequest: APIMessage { package static var messageName: Substring { "ListCustomersRequest" } }
 extension ListCustomersResponse: APIMessage { package static var messageName: Substring { "ListCustomersResponse" } }
-extension ListedCustomer: APIMessage { package static var messageName: Substring { "ListedCustomer" } }
 extension ChangeCustomerRequest: APIMessage { package static var messageName: Substring { "ChangeCustomerRequest" } }
 extension MergeCustomersRequest: APIMessage { package static var messageName: Substring { "MergeCustomersRequest" } }
 extension UndoCustomerMergeRequest: APIMessage { package static var messageName: Substring { "UndoCustomerMergeRequest" } }
@@ -157,6 +156,7 @@ extension TextRun: APIMessage { package static var messageName: Substring { "Tex
 extension CreateRequest: APIMessage { package static var messageName: Substring { "CreateRequest" } }
 extension ExecuteRequest: APIMessage { package static var messageName: Substring { "ExecuteRequest" } }
 extension EmptyAction: APIMessage { package static var messageName: Substring { "EmptyAction" } }
+extension ReplyAction: APIMessage { package static var messageName: Substring { "ReplyAction" } }
 extension ScheduleAction: APIMessage { package static var messageName: Substring { "ScheduleAction" } }
 extension SendScheduledAction: APIMessage { package static var messageName: Substring { "SendScheduledAction" } }
 extension CancelScheduledAction: APIMessage { package static var messageName: Substring { "CancelScheduledAction" } }

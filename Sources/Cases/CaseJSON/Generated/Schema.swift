@@ -3,7 +3,7 @@
 
 let schemaTable = ###"""
 enum CaseStatus 1 new 2 escalated 3 assigned 4 open 5 parked 6 pending 7 resolved 8 closed 9 archived 10 deleted
-enum Role 1 requester 2 agent 3 supervisor 4 reviewer 5 ai_agent 6 admin 7 system 8 intake
+enum Role 1 requester 2 agent 3 supervisor 4 reviewer 5 ai_agent 6 admin 7 system 8 intake 9 integration
 enum ListOrder 1 created_descending 2 created 3 queue 4 changed_descending 5 due 6 live_first 7 work
 enum Priority 1 low 2 normal 3 high 4 urgent
 enum WorkStage 1 unassigned 2 to_answer 3 offered 4 to_follow_up 5 pending 6 parked 7 done
@@ -173,7 +173,6 @@ message FindCustomersRequest
 message FindCustomersResponse
 message ListCustomersRequest
 message ListCustomersResponse
-message ListedCustomer
 message ChangeCustomerRequest
 message MergeCustomersRequest
 message UndoCustomerMergeRequest
@@ -188,6 +187,7 @@ message TextRun
 message CreateRequest
 message ExecuteRequest
 message EmptyAction
+message ReplyAction
 message ScheduleAction
 message SendScheduledAction
 message CancelScheduledAction
@@ -456,6 +456,7 @@ field Case 140 is_merged bool
 field Case 150 scheduled_reply ScheduledReply optional nullable
 field Case 340 is_unverified bool
 field Case 240 mentions Mention list
+field Case 440 external_id string nullable
 field Mention 1 name string required
 field Mention 2 by string required
 field Mention 3 entry uint64
@@ -546,6 +547,8 @@ field Entry 190 articles ArticleUse optional nullable
 field Entry 340 is_unverified bool
 field Entry 191 hand_over HandOverReason nullable
 field Entry 330 other_number uint64 nullable
+field Entry 440 via string nullable
+field Entry 441 via_name string nullable
 field ChatLine 1 at time nullable
 field ChatLine 2 name string required
 field ChatLine 3 role Role nullable
@@ -1030,6 +1033,12 @@ field Customer 9 notes CustomerNote list
 field Customer 10 merges CustomerMerge list
 field Customer 11 crm_link string nullable
 field Customer 350 history CustomerEvent list
+field Customer 440 external_id string nullable
+field Customer 441 created_at time nullable
+field Customer 442 updated_at time nullable
+field Customer 443 case_count uint64 optional nullable
+field Customer 444 last_contact_at time nullable
+field Customer 445 is_unverified bool
 field CustomerEvent 1 field string required
 field CustomerEvent 2 from string nullable
 field CustomerEvent 3 to string nullable
@@ -1047,10 +1056,11 @@ field CustomerMerge 3 identities string list
 field CustomerMerge 4 by string nullable
 field CustomerMerge 5 by_name string nullable
 field CustomerMerge 6 at time
-field GetCustomerRequest 1 customer string required
+field GetCustomerRequest 1 customer string nullable
 field GetCustomerRequest 2 page_size uint32
 field GetCustomerRequest 3 page_token string nullable
 field GetCustomerRequest 4 with_deleted bool
+field GetCustomerRequest 440 external_id string nullable
 field CustomerResponse 1 customer Customer
 field CustomerResponse 2 cases Case list
 field CustomerResponse 3 next_page_token string nullable
@@ -1065,12 +1075,9 @@ field FindCustomersResponse 2 next_page_token string nullable
 field ListCustomersRequest 1 words string nullable
 field ListCustomersRequest 2 page_size uint32
 field ListCustomersRequest 3 page_token string nullable
-field ListCustomersResponse 1 customers ListedCustomer list
+field ListCustomersRequest 440 updated_since time nullable
+field ListCustomersResponse 1 customers Customer list
 field ListCustomersResponse 2 next_page_token string nullable
-field ListedCustomer 1 customer Customer
-field ListedCustomer 2 case_count uint64
-field ListedCustomer 3 last_contact_at time nullable
-field ListedCustomer 4 is_unverified bool
 field ChangeCustomerRequest 1 idempotency_key string nullable
 field ChangeCustomerRequest 2 customer string required
 field ChangeCustomerRequest 3 expected_version uint64 optional nullable
@@ -1081,6 +1088,7 @@ field ChangeCustomerRequest 7 add_identities string list
 field ChangeCustomerRequest 8 remove_identities string list
 field ChangeCustomerRequest 9 add_note string nullable
 field ChangeCustomerRequest 10 remove_note uint64
+field ChangeCustomerRequest 440 external_id string optional nullable cleared-by-null
 field MergeCustomersRequest 1 idempotency_key string nullable
 field MergeCustomersRequest 2 customer string required
 field MergeCustomersRequest 3 other string required
@@ -1141,6 +1149,7 @@ field CreateRequest 13 files string list
 field CreateRequest 14 send bool
 field CreateRequest 60 copy_to string list
 field CreateRequest 61 bcc string list
+field CreateRequest 440 external_id string nullable
 field ExecuteRequest 1 idempotency_key string nullable
 field ExecuteRequest 2 case_id case required
 field ExecuteRequest 3 expected_version uint64 optional nullable
@@ -1152,7 +1161,7 @@ field ExecuteRequest 65 keep_open bool
 field ExecuteRequest 60 bcc string list
 field ExecuteRequest 190 articles ArticleUse optional nullable
 field ExecuteRequest 191 hand_over HandOverReason nullable
-field ExecuteRequest 10 comment TextAction optional nullable oneof=action
+field ExecuteRequest 10 comment ReplyAction optional nullable oneof=action
 field ExecuteRequest 54 schedule_reply ScheduleAction optional nullable oneof=action
 field ExecuteRequest 55 send_scheduled_reply SendScheduledAction optional nullable oneof=action
 field ExecuteRequest 56 cancel_scheduled_reply CancelScheduledAction optional nullable oneof=action
@@ -1195,6 +1204,8 @@ field ExecuteRequest 50 split SplitAction optional nullable oneof=action
 field ExecuteRequest 58 merge MergeAction optional nullable oneof=action
 field ExecuteRequest 59 undo_merge UndoMergeAction optional nullable oneof=action
 field ExecuteRequest 51 review Review optional nullable oneof=action
+field ReplyAction 1 text string required
+field ReplyAction 2 from_customer bool
 field ScheduleAction 1 text string required
 field ScheduleAction 2 send_at time required
 field ScheduleAction 3 resolves bool
@@ -1236,6 +1247,7 @@ field UpdateAction 3 requester_address string optional nullable cleared-by-null
 field UpdateAction 4 requester_phone string optional nullable cleared-by-null
 field UpdateAction 5 priority Priority nullable
 field UpdateAction 6 fields map
+field UpdateAction 440 external_id string optional nullable cleared-by-null
 field GetRequest 1 case_id case required
 field MarkSeenRequest 1 case_id case required
 field MarkSeenRequest 2 through uint64
@@ -1261,6 +1273,7 @@ field ListRequest 10 words string nullable
 field ListRequest 70 channel Channel nullable
 field ListRequest 105 in_call bool
 field ListRequest 240 mentions_me bool
+field ListRequest 440 external_id string nullable
 field CountRequest 1 lists ListRequest list required
 field CountResponse 1 counts uint64 list
 field MailsRequest 1 page_size uint32

@@ -1,8 +1,8 @@
 import CaseAPI
 import Primitives
 
-/// A request whose texts are masked, except in the fields that name a person: two customers must
-/// never become one because their IDs end alike.
+/// A request whose texts are masked, except in the fields that name a person or a record: two of
+/// them must never become one because their IDs end alike.
 package protocol MaskedRequest: ProtoMessage {
     /// Takes the identities back from the request as it was before masking.
     mutating func restoreIdentities(from given: Self)
@@ -16,6 +16,7 @@ extension CreateRequest: MaskedRequest {
         }
         copyTo.restore(given.copyTo)
         bcc.restore(given.bcc)
+        externalID = given.externalID
     }
 }
 
@@ -27,6 +28,7 @@ extension ExecuteRequest: MaskedRequest {
         switch (action, given.action) {
         case (.update(var update)?, .update(let given)?):
             if let address = given.requesterAddress { update.requesterAddress?.restore(address) }
+            update.externalID = given.externalID
             action = .update(update)
         case (.forward(var forward)?, .forward(let given)?):
             forward.to.restore(given.to)
@@ -39,6 +41,7 @@ extension ExecuteRequest: MaskedRequest {
 extension ChangeCustomerRequest: MaskedRequest {
     package mutating func restoreIdentities(from given: Self) {
         customer.restore(given.customer)
+        externalID = given.externalID
         addIdentities.restore(given.addIdentities)
         removeIdentities.restore(given.removeIdentities)
     }

@@ -18,6 +18,8 @@ package enum FieldName {
     package static let chatEnded = "chat.ended"
     /// The priority. Events store its label as the value.
     package static let priority = "priority"
+    /// The case's ID in another system.
+    package static let externalID = "external_id"
     /// The flag that marks the customer's final message as unread.
     package static let unread = "unread"
     /// The prefix of custom field names.

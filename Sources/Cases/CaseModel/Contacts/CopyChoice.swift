@@ -29,7 +29,7 @@ extension CaseCommand {
     func checkBlindCopies(of events: [CaseEvent]) throws(CaseRefusal) {
         // A scheduled reply has been checked as the reply that it becomes.
         guard !copies.blind.isEmpty, action.name != .scheduleReply else { return }
-        guard actor.role.isPerson,
+        guard actor.role.isPerson || actor.role == .integration,
             events.contains(where: { $0.isPublicText && $0.outgoingMail != nil })
         else { throw .invalid(field: "bcc", reason: "needs an agent's reply by email") }
     }

@@ -95,7 +95,7 @@ extension CommandContext {
     /// True if the command's public message goes to the widget. Only an email can carry a reply
     /// with Cc or Bcc, and automatic reminders are for a visitor who has gone.
     var repliesInChat: Bool {
-        guard record.isLiveChat, actor.role.isStaff else { return false }
+        guard record.isLiveChat, actor.role.speaksForCompany else { return false }
         let hasCopies = !command.copies.added.isEmpty || !command.copies.blind.isEmpty
         return !hasCopies || command.mail == nil || record.mailAddress == nil
     }

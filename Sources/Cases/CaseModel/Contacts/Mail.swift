@@ -161,13 +161,14 @@ extension CaseRecord {
 
     /// Whether a reply can reach the customer: by mail, in a live chat or on their page. False for
     /// a caller or former visitor without a known mail address. True for a requester with only a
-    /// name, because the case's creator is assumed to know how to reach them.
+    /// name, or who writes through an integration, because the case's creator is assumed to know how
+    /// to reach them.
     package var reachesCustomer: Bool {
         let principal = requester.principal.rawValue.utf8
         let isStranger =
             principal.starts(with: "tel:".utf8) || principal.starts(with: "visitor:".utf8)
             || !requester.phone.isEmpty && principal.starts(with: "unverified:".utf8)
-        return !isStranger || mailAddress != nil || isLiveChat
+        return !isStranger || mailAddress != nil || isLiveChat || isRelayed
     }
 
     /// The `channelInfo` key for the first mail's Reply-To address, if it differs from the

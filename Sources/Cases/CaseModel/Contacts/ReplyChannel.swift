@@ -28,7 +28,7 @@ extension CommandContext {
     /// Sends each public message in `events` by the case's channel. Refuses a staff message that
     /// cannot reach the customer.
     func sent(_ events: [CaseEvent]) throws(CaseRefusal) -> [CaseEvent] {
-        guard actor.role.isStaff || actor.role == .system else { return events }
+        guard actor.role.speaksForCompany || actor.role == .system else { return events }
         guard
             record.reachesCustomer || actor.role == .system
                 || !events.contains(where: \.isPublicText)
@@ -47,7 +47,7 @@ extension CommandContext {
         guard let mail = command.mail, let address = record.mailAddress else { return .page }
         // Automatic and AI replies go only to the customer.
         let copies =
-            actor.role.isPerson
+            actor.role.isPerson || actor.role == .integration
             ? try command.copies.recipients(besides: address, inherited: record.copies) : []
         return .email(mail, to: address, copies: copies)
     }

@@ -47,7 +47,7 @@ extension CaseRecord {
         let goesOn = owner == .assistant || assistant?.dueAt != nil || calls != nil
         var turn = (goesOn ? assistant : nil) ?? AssistantTurn(limit: CaseLimits.assistantSilence)
         // A second message from the same side does not postpone the deadline.
-        for case .commentAdded in events {
+        for case .commentAdded in events where actor.role != .integration {
             if actor.id == owner, !turn.awaitsCustomer || turn.dueAt == nil {
                 (turn.awaitsCustomer, turn.hasSpoken) = (true, true)
                 turn.dueAt = at + CaseLimits.assistantSilence

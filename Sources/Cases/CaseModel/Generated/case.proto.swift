@@ -145,6 +145,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var milestones: [Milestone]
         internal var backlogSince: Timestamp?
         internal var mentions: [MentionRecord]
+        internal var externalID: String
+        internal var isRelayed: Bool
 
         internal init(
             id: CaseID,
@@ -235,7 +237,9 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             schedule: ReplySchedule? = nil,
             milestones: [Milestone] = [],
             backlogSince: Timestamp? = nil,
-            mentions: [MentionRecord] = []
+            mentions: [MentionRecord] = [],
+            externalID: String = "",
+            isRelayed: Bool = false
         ) {
             self.id = id
             self.version = version
@@ -326,9 +330,13 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.milestones = milestones
             self.backlogSince = backlogSince
             self.mentions = mentions
+            self.externalID = externalID
+            self.isRelayed = isRelayed
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(441, self.isRelayed)
+            writer.plain(440, self.externalID)
             writer.plain(310, self.isWithSupervisor)
             writer.repeated(240, self.mentions)
             writer.plain(232, self.isSurveyOutdated)
@@ -510,6 +518,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isSurveyOutdated = try reader.plain(232)
             self.mentions = try reader.repeated(240)
             self.isWithSupervisor = try reader.plain(310)
+            self.externalID = try reader.plain(440)
+            self.isRelayed = try reader.plain(441)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -602,6 +612,8 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.milestones == right.milestones else { return false }
             guard left.backlogSince == right.backlogSince else { return false }
             guard left.mentions == right.mentions else { return false }
+            guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
+            guard left.isRelayed == right.isRelayed else { return false }
             return true
         }
     }
@@ -1079,6 +1091,16 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.mentions }
         _modify { Box.makeUnique(&box); yield &box.value.mentions }
     }
+    /// The case's ID in another system. May be empty, and is not unique.
+    package var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
+    }
+    /// True if an integration has handed in the customer's words. It is taken to bring them the replies.
+    package var isRelayed: Bool {
+        get { box.value.isRelayed }
+        _modify { Box.makeUnique(&box); yield &box.value.isRelayed }
+    }
 
     package init(
         id: CaseID,
@@ -1169,9 +1191,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         schedule: ReplySchedule? = nil,
         milestones: [Milestone] = [],
         backlogSince: Timestamp? = nil,
-        mentions: [MentionRecord] = []
+        mentions: [MentionRecord] = [],
+        externalID: String = "",
+        isRelayed: Bool = false
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, isSurveyOutdated: isSurveyOutdated, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, isSurveyOutdated: isSurveyOutdated, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions, externalID: externalID, isRelayed: isRelayed))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

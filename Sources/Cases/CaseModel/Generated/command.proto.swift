@@ -1441,7 +1441,7 @@ package struct MergeOrder: Hashable, Sendable, ProtoMessage {
 package struct Actor: Hashable, Sendable, ProtoMessage {
     package var id: PrincipalID
     package var role: Role
-    /// A human's teams, or the teams of an AI agent's queues. Sorted.
+    /// A human's or an integration's teams, or the teams of an AI agent's queues. Sorted.
     package var teams: [TeamID]
     /// An AI agent's queues, sorted. Empty for other roles.
     package var queues: [QueueID]
@@ -1461,6 +1461,8 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
     package var isVisitor: Bool
     /// True if the command comes of a person's answer, from the case's address, to an email of ours.
     package var answersOurEmail: Bool
+    /// The integration that acts in this actor's place: see `CaseCommand.relayed`.
+    package var via: PrincipalID?
 
     package init(
         id: PrincipalID,
@@ -1473,7 +1475,8 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         directoryVersion: UInt64 = 0,
         origin: String = "",
         isVisitor: Bool = false,
-        answersOurEmail: Bool = false
+        answersOurEmail: Bool = false,
+        via: PrincipalID? = nil
     ) {
         self.id = id
         self.role = role
@@ -1486,9 +1489,11 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         self.origin = origin
         self.isVisitor = isVisitor
         self.answersOurEmail = answersOurEmail
+        self.via = via
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(440, self.via)
         writer.plain(340, self.answersOurEmail)
         writer.plain(95, self.isVisitor)
         writer.plain(9, self.origin)
@@ -1514,6 +1519,7 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         self.origin = try reader.plain(9)
         self.isVisitor = try reader.plain(95)
         self.answersOurEmail = try reader.plain(340)
+        self.via = try reader.optional(440)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -1528,6 +1534,7 @@ package struct Actor: Hashable, Sendable, ProtoMessage {
         guard left.origin.hasSameBytes(as: right.origin) else { return false }
         guard left.isVisitor == right.isVisitor else { return false }
         guard left.answersOurEmail == right.answersOurEmail else { return false }
+        guard left.via == right.via else { return false }
         return true
     }
 }
@@ -1559,6 +1566,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var assistantLimit: TimeSpan?
         internal var formerOwner: AgentFacts?
         internal var offer: ArticleUse?
+        internal var externalID: String
 
         internal init(
             title: String = "",
@@ -1585,7 +1593,8 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             triggerRun: TriggerRun? = nil,
             assistantLimit: TimeSpan? = nil,
             formerOwner: AgentFacts? = nil,
-            offer: ArticleUse? = nil
+            offer: ArticleUse? = nil,
+            externalID: String = ""
         ) {
             self.title = title
             self.requester = requester
@@ -1612,9 +1621,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.assistantLimit = assistantLimit
             self.formerOwner = formerOwner
             self.offer = offer
+            self.externalID = externalID
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(440, self.externalID)
             writer.optional(370, self.offer)
             writer.optional(310, self.formerOwner)
             writer.optional(240, self.chatHolder)
@@ -1668,6 +1679,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.chatHolder = try reader.optional(240)
             self.formerOwner = try reader.optional(310)
             self.offer = try reader.optional(370)
+            self.externalID = try reader.plain(440)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -1696,6 +1708,7 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.assistantLimit == right.assistantLimit else { return false }
             guard left.formerOwner == right.formerOwner else { return false }
             guard left.offer == right.offer else { return false }
+            guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
             return true
         }
     }
@@ -1827,6 +1840,11 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.offer }
         _modify { Box.makeUnique(&box); yield &box.value.offer }
     }
+    /// See `CaseRecord.externalID`.
+    package var externalID: String {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
+    }
 
     package init(
         title: String = "",
@@ -1853,9 +1871,10 @@ package struct NewCase: Hashable, Sendable, ProtoMessage, CustomReflectable {
         triggerRun: TriggerRun? = nil,
         assistantLimit: TimeSpan? = nil,
         formerOwner: AgentFacts? = nil,
-        offer: ArticleUse? = nil
+        offer: ArticleUse? = nil,
+        externalID: String = ""
     ) {
-        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, chatHolder: chatHolder, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerOwner: formerOwner, offer: offer))
+        box = Box(Fields(title: title, requester: requester, channel: channel, channelInfo: channelInfo, firstMessage: firstMessage, queue: queue, priority: priority, tags: tags, fields: fields, links: links, asOwner: asOwner, alsoFor: alsoFor, acknowledgement: acknowledgement, senders: senders, sendsMessage: sendsMessage, isSample: isSample, spam: spam, visitor: visitor, chatWidget: chatWidget, chatHolder: chatHolder, call: call, triggerRun: triggerRun, assistantLimit: assistantLimit, formerOwner: formerOwner, offer: offer, externalID: externalID))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -2207,6 +2226,8 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
     package var priority: Priority?
     /// The custom fields to set. An empty value removes the field. Staff only.
     package var fields: [NamedValue]
+    /// Only staff and integrations may change the external ID.
+    package var externalID: String?
 
     package init(
         title: String? = nil,
@@ -2214,7 +2235,8 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         requesterAddress: String? = nil,
         requesterPhone: String? = nil,
         priority: Priority? = nil,
-        fields: [NamedValue] = []
+        fields: [NamedValue] = [],
+        externalID: String? = nil
     ) {
         self.title = title
         self.requesterName = requesterName
@@ -2222,9 +2244,11 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         self.requesterPhone = requesterPhone
         self.priority = priority
         self.fields = fields
+        self.externalID = externalID
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(440, self.externalID)
         writer.repeated(6, self.fields)
         writer.optional(5, self.priority)
         writer.optional(4, self.requesterPhone)
@@ -2240,6 +2264,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         self.requesterPhone = try reader.optional(4)
         self.priority = try reader.optional(5)
         self.fields = try reader.repeated(6)
+        self.externalID = try reader.optional(440)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -2249,6 +2274,7 @@ package struct FieldUpdate: Hashable, Sendable, ProtoMessage {
         guard left.requesterPhone.hasSameBytes(as: right.requesterPhone) else { return false }
         guard left.priority == right.priority else { return false }
         guard left.fields == right.fields else { return false }
+        guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
         return true
     }
 }
@@ -2262,6 +2288,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var chat: ChatReply?
         internal var articles: ArticleUse?
         internal var isUnverified: Bool
+        internal var isFromCustomer: Bool
 
         internal init(
             text: String = "",
@@ -2269,7 +2296,8 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             from: String = "",
             chat: ChatReply? = nil,
             articles: ArticleUse? = nil,
-            isUnverified: Bool = false
+            isUnverified: Bool = false,
+            isFromCustomer: Bool = false
         ) {
             self.text = text
             self.interaction = interaction
@@ -2277,9 +2305,11 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.chat = chat
             self.articles = articles
             self.isUnverified = isUnverified
+            self.isFromCustomer = isFromCustomer
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(440, self.isFromCustomer)
             writer.plain(340, self.isUnverified)
             writer.optional(190, self.articles)
             writer.optional(95, self.chat)
@@ -2295,6 +2325,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.chat = try reader.optional(95)
             self.articles = try reader.optional(190)
             self.isUnverified = try reader.plain(340)
+            self.isFromCustomer = try reader.plain(440)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -2304,6 +2335,7 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.chat == right.chat else { return false }
             guard left.articles == right.articles else { return false }
             guard left.isUnverified == right.isUnverified else { return false }
+            guard left.isFromCustomer == right.isFromCustomer else { return false }
             return true
         }
     }
@@ -2341,6 +2373,11 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.isUnverified }
         _modify { Box.makeUnique(&box); yield &box.value.isUnverified }
     }
+    /// True in an integration's command if the words are the customer's. Never stored.
+    package var isFromCustomer: Bool {
+        get { box.value.isFromCustomer }
+        _modify { Box.makeUnique(&box); yield &box.value.isFromCustomer }
+    }
 
     package init(
         text: String = "",
@@ -2348,9 +2385,10 @@ package struct CaseMessage: Hashable, Sendable, ProtoMessage, CustomReflectable 
         from: String = "",
         chat: ChatReply? = nil,
         articles: ArticleUse? = nil,
-        isUnverified: Bool = false
+        isUnverified: Bool = false,
+        isFromCustomer: Bool = false
     ) {
-        box = Box(Fields(text: text, interaction: interaction, from: from, chat: chat, articles: articles, isUnverified: isUnverified))
+        box = Box(Fields(text: text, interaction: interaction, from: from, chat: chat, articles: articles, isUnverified: isUnverified, isFromCustomer: isFromCustomer))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

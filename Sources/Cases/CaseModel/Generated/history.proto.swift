@@ -39,6 +39,8 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
     package var staffDigest: SHA256Digest?
     /// SHA-256 of the previous audit entry's stored bytes. All zeros in the first entry.
     package var previous: SHA256Digest
+    /// The integration that handed in the customer's words.
+    package var via: PrincipalID?
 
     package init(
         caseID: CaseID,
@@ -56,7 +58,8 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
         dueAt: Timestamp? = nil,
         publicDigest: SHA256Digest? = nil,
         staffDigest: SHA256Digest? = nil,
-        previous: SHA256Digest
+        previous: SHA256Digest,
+        via: PrincipalID? = nil
     ) {
         self.caseID = caseID
         self.version = version
@@ -74,9 +77,11 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
         self.publicDigest = publicDigest
         self.staffDigest = staffDigest
         self.previous = previous
+        self.via = via
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(440, self.via)
         writer.plain(16, self.previous)
         writer.optional(15, self.staffDigest)
         writer.optional(14, self.publicDigest)
@@ -112,6 +117,7 @@ package struct AuditEntry: Hashable, Sendable, ProtoMessage {
         self.publicDigest = try reader.optional(14)
         self.staffDigest = try reader.optional(15)
         self.previous = try reader.plain(16)
+        self.via = try reader.optional(440)
     }
 }
 

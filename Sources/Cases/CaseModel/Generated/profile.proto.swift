@@ -16,6 +16,8 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
     package var lastNumber: UInt64
     /// Oldest first.
     package var history: [ProfileEvent]
+    /// The time of the last change.
+    package var updatedAt: Timestamp
 
     package init(
         id: CaseID,
@@ -25,7 +27,8 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
         notes: [ProfileNote] = [],
         merges: [ProfileMerge] = [],
         lastNumber: UInt64 = 0,
-        history: [ProfileEvent] = []
+        history: [ProfileEvent] = [],
+        updatedAt: Timestamp = .zero
     ) {
         self.id = id
         self.version = version
@@ -35,9 +38,11 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
         self.merges = merges
         self.lastNumber = lastNumber
         self.history = history
+        self.updatedAt = updatedAt
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(440, self.updatedAt)
         writer.repeated(8, self.history)
         writer.plain(7, self.lastNumber)
         writer.repeated(6, self.merges)
@@ -57,6 +62,7 @@ package struct ProfileRecord: Hashable, Sendable, ProtoMessage {
         self.merges = try reader.repeated(6)
         self.lastNumber = try reader.plain(7)
         self.history = try reader.repeated(8)
+        self.updatedAt = try reader.plain(440)
     }
 }
 
@@ -113,18 +119,22 @@ package struct ProfileDetails: Hashable, Sendable, ProtoMessage {
     package var name: String
     package var company: String
     package var language: String
+    package var externalID: String
 
     package init(
         name: String = "",
         company: String = "",
-        language: String = ""
+        language: String = "",
+        externalID: String = ""
     ) {
         self.name = name
         self.company = company
         self.language = language
+        self.externalID = externalID
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.externalID)
         writer.plain(3, self.language)
         writer.plain(2, self.company)
         writer.plain(1, self.name)
@@ -134,12 +144,14 @@ package struct ProfileDetails: Hashable, Sendable, ProtoMessage {
         self.name = try reader.plain(1)
         self.company = try reader.plain(2)
         self.language = try reader.plain(3)
+        self.externalID = try reader.plain(4)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
         guard left.name.hasSameBytes(as: right.name) else { return false }
         guard left.company.hasSameBytes(as: right.company) else { return false }
         guard left.language.hasSameBytes(as: right.language) else { return false }
+        guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
         return true
     }
 }
@@ -249,16 +261,89 @@ package struct ProfileMerge: Hashable, Sendable, ProtoMessage {
 }
 
 /// A command on one profile.
-package struct ProfileCommand: Hashable, Sendable, ProtoMessage {
+package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var id: CaseID?
+        internal var identity: PrincipalID
+        internal var name: String
+        internal var by: PrincipalID
+        internal var expectedVersion: UInt64?
+        internal var action: ProfileAction
+
+        internal init(
+            id: CaseID? = nil,
+            identity: PrincipalID,
+            name: String = "",
+            by: PrincipalID,
+            expectedVersion: UInt64? = nil,
+            action: ProfileAction
+        ) {
+            self.id = id
+            self.identity = identity
+            self.name = name
+            self.by = by
+            self.expectedVersion = expectedVersion
+            self.action = action
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(6, self.action)
+            writer.optional(5, self.expectedVersion)
+            writer.plain(4, self.by)
+            writer.plain(3, self.name)
+            writer.plain(2, self.identity)
+            writer.optional(1, self.id)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.optional(1)
+            self.identity = try reader.plain(2)
+            self.name = try reader.plain(3)
+            self.by = try reader.plain(4)
+            self.expectedVersion = try reader.optional(5)
+            self.action = try reader.plain(6)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.id == right.id else { return false }
+            guard left.identity == right.identity else { return false }
+            guard left.name.hasSameBytes(as: right.name) else { return false }
+            guard left.by == right.by else { return false }
+            guard left.expectedVersion == right.expectedVersion else { return false }
+            guard left.action == right.action else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
     /// Nil if the node found no profile. The shard then creates one, unless it has one with `identity`.
-    package var id: CaseID?
+    package var id: CaseID? {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
     /// The first identity of a new profile. It has chosen the shard.
-    package var identity: PrincipalID
+    package var identity: PrincipalID {
+        get { box.value.identity }
+        _modify { Box.makeUnique(&box); yield &box.value.identity }
+    }
     /// The name with which a new profile begins.
-    package var name: String
-    package var by: PrincipalID
-    package var expectedVersion: UInt64?
-    package var action: ProfileAction
+    package var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
+    package var by: PrincipalID {
+        get { box.value.by }
+        _modify { Box.makeUnique(&box); yield &box.value.by }
+    }
+    package var expectedVersion: UInt64? {
+        get { box.value.expectedVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.expectedVersion }
+    }
+    package var action: ProfileAction {
+        get { box.value.action }
+        _modify { Box.makeUnique(&box); yield &box.value.action }
+    }
 
     package init(
         id: CaseID? = nil,
@@ -268,41 +353,14 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage {
         expectedVersion: UInt64? = nil,
         action: ProfileAction
     ) {
-        self.id = id
-        self.identity = identity
-        self.name = name
-        self.by = by
-        self.expectedVersion = expectedVersion
-        self.action = action
+        box = Box(Fields(id: id, identity: identity, name: name, by: by, expectedVersion: expectedVersion, action: action))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(6, self.action)
-        writer.optional(5, self.expectedVersion)
-        writer.plain(4, self.by)
-        writer.plain(3, self.name)
-        writer.plain(2, self.identity)
-        writer.optional(1, self.id)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.id = try reader.optional(1)
-        self.identity = try reader.plain(2)
-        self.name = try reader.plain(3)
-        self.by = try reader.plain(4)
-        self.expectedVersion = try reader.optional(5)
-        self.action = try reader.plain(6)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.id == right.id else { return false }
-        guard left.identity == right.identity else { return false }
-        guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.by == right.by else { return false }
-        guard left.expectedVersion == right.expectedVersion else { return false }
-        guard left.action == right.action else { return false }
-        return true
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 package enum ProfileAction: Hashable, Sendable, ProtoMessage {
@@ -313,6 +371,8 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
     case undoMerge(UInt64)
     /// Takes an erased person's identities out of the history of a profile that once had them.
     case forget([PrincipalID])
+    /// Counts as a change of a profile that was merged away, and is a customer of its own again.
+    case reappear
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -321,6 +381,7 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
         case .merge: 2
         case .undoMerge: 3
         case .forget: 4
+        case .reappear: 440
         }
     }
 
@@ -340,6 +401,9 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.repeated(1, value1)
             writer.nest(4, since: end)
+        case .reappear:
+            let end = writer.count
+            writer.nest(440, since: end)
         }
     }
 
@@ -359,6 +423,11 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
             self = .forget(try reader.repeated(1))
             try reader.leave(outer)
             try reader.advance()
+        case 440:
+            let outer = try reader.enter()
+            self = .reappear
+            try reader.leave(outer)
+            try reader.advance()
         default: throw reader.unexpected
         }
     }
@@ -373,6 +442,7 @@ package struct ProfileChange: Hashable, Sendable, ProtoMessage {
     package var removeIdentities: [PrincipalID]
     package var addNote: String
     package var removeNote: UInt64
+    package var externalID: String?
 
     package init(
         name: String? = nil,
@@ -381,7 +451,8 @@ package struct ProfileChange: Hashable, Sendable, ProtoMessage {
         addIdentities: [PrincipalID] = [],
         removeIdentities: [PrincipalID] = [],
         addNote: String = "",
-        removeNote: UInt64 = 0
+        removeNote: UInt64 = 0,
+        externalID: String? = nil
     ) {
         self.name = name
         self.company = company
@@ -390,9 +461,11 @@ package struct ProfileChange: Hashable, Sendable, ProtoMessage {
         self.removeIdentities = removeIdentities
         self.addNote = addNote
         self.removeNote = removeNote
+        self.externalID = externalID
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(440, self.externalID)
         writer.plain(7, self.removeNote)
         writer.plain(6, self.addNote)
         writer.repeated(5, self.removeIdentities)
@@ -410,6 +483,7 @@ package struct ProfileChange: Hashable, Sendable, ProtoMessage {
         self.removeIdentities = try reader.repeated(5)
         self.addNote = try reader.plain(6)
         self.removeNote = try reader.plain(7)
+        self.externalID = try reader.optional(440)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -420,6 +494,7 @@ package struct ProfileChange: Hashable, Sendable, ProtoMessage {
         guard left.removeIdentities == right.removeIdentities else { return false }
         guard left.addNote.hasSameBytes(as: right.addNote) else { return false }
         guard left.removeNote == right.removeNote else { return false }
+        guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
         return true
     }
 }

@@ -39,6 +39,9 @@ package enum CaseMachine {
             mailed.mail = .ofSamples
             return decide(record, mailed, at: at, facts: facts, newID: newID)
         }
+        if record != nil, let relayed = command.relayed(on: record) {
+            return decide(record, relayed, at: at, facts: facts, newID: newID)
+        }
         do throws(CaseRefusal) {
             try ContentCheck.frame(command)
             if case .create(let new) = command.action {
@@ -183,7 +186,7 @@ package enum CaseMachine {
     /// Action arguments, such as texts or a target agent, are not checked.
     package static func actions(openTo actor: Actor, on record: CaseRecord) -> [ActionName] {
         guard maySee(actor, record) else { return [] }
-        let isMute = actor.role.isStaff && !record.reachesCustomer
+        let isMute = actor.role.speaksForCompany && !record.reachesCustomer
         let possible = Relationship.possible(for: actor)
         var found: [ActionName] = []
         for row in rowsByStatus[Int(record.status.rawValue)]
@@ -209,6 +212,8 @@ package enum CaseMachine {
     /// Whether `actor` may use this transition on the case. Guards that need the command's content
     /// or the current time are not checked.
     private static func isOpen(_ row: Transition, _ actor: Actor, _ record: CaseRecord) -> Bool {
+        // Clients would offer to edit the whole case.
+        if row.guards.contains(.externalIDOnly) { return false }
         if row.guards.contains(.ownerIsAbsent), record.owner == actor.id { return false }
         let rules = row.guards.filter {
             [
@@ -255,7 +260,7 @@ package enum CaseMachine {
         // The lines of a chat cross all the time, so none makes the agent's next one stale. The
         // built-in AI agent relies on the version to answer only once.
         let isChatLine = action == .comment && record.isLiveChat && actor.id != .assistant
-        if actor.role.isStaff || actor.role == .system, !isChatLine,
+        if actor.role.speaksForCompany || actor.role == .system, !isChatLine,
             let expected = context.command.expectedVersion,
             !(record.changeVersion...record.version).contains(expected)
         {

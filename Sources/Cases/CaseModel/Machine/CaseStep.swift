@@ -66,6 +66,7 @@ package final class CaseStep: Equatable, Sendable {
             staffDigest: row.digest(of: row.staffContents),
             previous: record.auditHead
         )
+        audit.via = command.actor.via
         var timers = record.timers
         if let before {
             if before.requester.principal != names.requester {
@@ -111,7 +112,8 @@ extension CaseMachine {
     ) -> Result<CaseStep, CaseRefusal> {
         assert(at >= record?.updatedAt ?? at, "a shard's time never falls")
         return decide(record, command, at: at, facts: facts, newID: newID).map { events in
-            apply(events, of: command, to: record, at: at, newID: newID, facts)
+            let authored = command.relayed(on: record) ?? command
+            return apply(events, of: authored, to: record, at: at, newID: newID, facts)
         }
     }
 

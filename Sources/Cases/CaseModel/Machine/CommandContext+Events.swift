@@ -206,7 +206,7 @@ extension CommandContext {
             guard let new, !new.hasSameBytes(as: old) else { return }
             events.append(.fieldChanged(name: name, from: old, to: new))
         }
-        let requester = actor.role.isPerson ? correctedRequester(update) : nil
+        let requester = actor.role.keepsProfiles ? correctedRequester(update) : nil
         let isExchange = requester.map { !$0.hasSameBytes(as: record.requester.principal.rawValue) }
         // A real customer would get no email, and would lose the case when the samples are removed.
         if record.isSample, isExchange == true {
@@ -225,12 +225,24 @@ extension CommandContext {
         compare(FieldName.requesterAddress, record.requester.address, update.requesterAddress)
         compare(FieldName.requesterPhone, record.requester.phone, update.requesterPhone)
         compare(FieldName.priority, record.priority.label, update.priority?.label)
+        compare(FieldName.externalID, record.externalID, update.externalID)
         for field in update.fields {
             let old = record.fields.first { $0.name.hasSameBytes(as: field.name) }?.value ?? ""
             compare(FieldName.custom(field.name), old, field.value)
         }
         guard !events.isEmpty else { throw .invalid(field: "update", reason: "changes nothing") }
         return events
+    }
+
+    /// Refuses an update that would change more of an ended case than its external ID. A sync may
+    /// repeat the other values as they are.
+    func checkOnlyExternalIDChanges() throws(CaseRefusal) {
+        guard case .update(let update) = command.action else { return }
+        for event in try changes(update) {
+            guard case .fieldChanged(FieldName.externalID, _, _) = event else {
+                throw .wrongStatus(action: .update, status: record.status)
+            }
+        }
     }
 
     /// Returns the requester's new principal ID after staff edit the contact details, or nil to

@@ -44,6 +44,9 @@ struct CommandContext {
         case .carries(let field):
             guard command.action.carries(field) else { throw .missing(field: field.rawValue) }
         case .carriesMessage:
+            guard !command.action.isFromCustomer || actor.role == .requester else {
+                throw .invalid(field: "from_customer", reason: "is for integrations")
+            }
             guard case .comment(let message) = command.action, message.interaction == nil else {
                 return
             }
@@ -76,6 +79,9 @@ struct CommandContext {
             guard update.fields.isEmpty else {
                 throw .invalid(field: "fields", reason: "only staff set them")
             }
+            guard update.externalID == nil else {
+                throw .invalid(field: FieldName.externalID, reason: "only staff set it")
+            }
             let isAsBefore = update.requesterAddress?.hasSameBytes(as: record.requester.address)
             guard isAsBefore != true else { return }
             try ContentCheck.own(update.requesterAddress, of: actor)
@@ -92,6 +98,8 @@ struct CommandContext {
             ] where value != nil {
                 throw .invalid(field: field, reason: "an AI agent can't change it")
             }
+        case .externalIDOnly:
+            try checkOnlyExternalIDChanges()
         case .linkFromFollowUp, .linkByStaff:
             try checkLink(byFollowUp: rule == .linkFromFollowUp)
         case .once:

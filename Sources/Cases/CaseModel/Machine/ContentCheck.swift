@@ -131,6 +131,7 @@ enum ContentCheck {
         for queue in new.alsoFor { try self.queue(queue) }
         try pairs(new.channelInfo, "channel_info")
         try pairs(new.fields, "fields")
+        try size(new.externalID, FieldName.externalID, CaseLimits.nameBytesMax)
         try count(new.tags.count, "tags", CaseLimits.tagsMax)
         for (position, tag) in new.tags.enumerated() where tag.isBlank {
             throw .missing(field: "tags[\(position)]")
@@ -200,6 +201,7 @@ enum ContentCheck {
         try size(update.requesterName ?? "", FieldName.requesterName, CaseLimits.nameBytesMax)
         try size(update.requesterAddress ?? "", FieldName.requesterAddress, CaseLimits.nameBytesMax)
         try size(update.requesterPhone ?? "", FieldName.requesterPhone, CaseLimits.nameBytesMax)
+        try size(update.externalID ?? "", FieldName.externalID, CaseLimits.nameBytesMax)
         try pairs(update.fields, "fields")
         for (position, field) in update.fields.enumerated() {
             guard

@@ -41,6 +41,8 @@ package struct Relationship: OptionSet, Hashable, Sendable {
     package static let reviewer = Relationship(rawValue: 1 << 13)
     /// The holder of a live chat's token. They also have the rights of `link`.
     package static let visitor = Relationship(rawValue: 1 << 14)
+    /// An integration that reaches the case's team.
+    package static let integration = Relationship(rawValue: 1 << 15)
 
     /// Returns every relationship that the actor could have to a case.
     static func possible(for actor: Actor) -> Relationship {
@@ -53,6 +55,7 @@ package struct Relationship: OptionSet, Hashable, Sendable {
         case .system: .system
         case .intake: [.intake, .awaitedParty, .correspondent]
         case .reviewer: .reviewer
+        case .integration: .integration
         case .admin: []
         }
     }
@@ -90,6 +93,7 @@ package struct Relationship: OptionSet, Hashable, Sendable {
         case .system: return .system
         case .intake: return .intake
         case .reviewer: return .reviewer
+        case .integration: return .integration
         case .admin: return []
         }
     }
@@ -130,6 +134,8 @@ package struct Relationship: OptionSet, Hashable, Sendable {
             return actor.sendsIn.contains(new.queue.id) ? [.aiAgent, .aiSender] : .aiAgent
         case .supervisor: return .supervisor
         case .intake: return .intake
+        // The node checks an integration's queue, because triggers may since have chosen another.
+        case .integration: return .integration
         case .system, .reviewer, .admin: return []
         }
     }

@@ -124,6 +124,8 @@ package struct Transition: Hashable, Sendable {
         /// An AI agent may not change the customer's name, address or phone number, because a
         /// message could trick it into doing so.
         case contactStays
+        /// The update changes nothing but the external ID.
+        case externalIDOnly
         /// The case being linked must be a follow-up, or a case created from a third party's reply.
         case linkFromFollowUp
         /// Staff may add this kind of link between two cases.

@@ -19,10 +19,10 @@ extension CaseMachine {
     /// action and role against a separate, hand-written statement of the domain rules.
     /// `Deploy/Guide/lifecycle.md` is generated from this table.
     package static let table: [Transition] =
-        creation + distribution + handling + ending + merging + messages + calls + scheduling + delivery + housekeeping
+        creation + distribution + handling + ending + merging + messages + calls + scheduling + delivery + housekeeping + integrations
 
     private static let creation: [Transition] = [
-        Row([], .create, by: [.requester, .teamAgent, .supervisor, .aiAgent, .intake], to: .status(.new)),
+        Row([], .create, by: [.requester, .teamAgent, .supervisor, .aiAgent, .intake, .integration], to: .status(.new)),
         Row([], .createAsOwner, by: [.teamAgent, .supervisor, .aiSender], to: .status(.open), effects: .takes),
     ]
 
@@ -172,6 +172,7 @@ extension CaseMachine {
         Row(beforeClosed, .removeTag, by: [.teamAgent, .supervisor, .aiAgent], to: .same),
         Row(beforeClosed, .attachInteraction, by: [.teamAgent, .supervisor, .aiAgent], to: .same),
         Row(beforeClosed, .update, by: [.teamAgent, .supervisor, .aiAgent], to: .same, guards: [.notForSupervisors, .contactStays]),
+        Row(ended, .update, by: [.teamAgent, .supervisor, .integration], to: .same, guards: [.externalIDOnly]),
         Row(beforeClosed, .forward, by: staff, to: .same, guards: [.notForSupervisors]),
         Row(beforeClosed, .markSender, by: staff, to: .same, guards: [.notForSupervisors]),
         Row(beforeClosed + ended, .split, by: [.teamAgent, .supervisor], to: .same),
@@ -185,5 +186,19 @@ extension CaseMachine {
         Row(beforeClosed + ended, .signIn, by: .visitor, to: .same, guards: [.sameGuest]),
         Row(beforeClosed + ended, .endChat, by: .visitor, to: .same),
         Row([.deleted], .endChat, by: .visitor, to: .same, guards: [.suspended]),
+    ]
+
+    /// Transitions for integrations, which route and describe cases, but never work on them. The
+    /// customer's words that they hand in take the customer's rows.
+    private static let integrations: [Transition] = [
+        Row(unowned, .assign, by: .integration, to: .status(.assigned), guards: [.agentForOffer, .hasCapacity]),
+        Row(live, .transferToQueue, by: .integration, to: .status(.new), guards: [.notForSupervisors]),
+        Row(live, .reassign, by: .integration, to: .status(.assigned), guards: [.notForSupervisors, .agentForTransfer]),
+        Row(beforeClosed, .comment, by: .integration, to: .same, guards: [.carriesMessage]),
+        Row(beforeClosed, .note, by: .integration, to: .same, guards: [.carries(.note)]),
+        Row(beforeClosed, .addTag, by: .integration, to: .same),
+        Row(beforeClosed, .removeTag, by: .integration, to: .same),
+        Row(beforeClosed, .update, by: .integration, to: .same),
+        Row(beforeClosed, .link, by: .integration, to: .same, guards: [.linkByStaff]),
     ]
 }

@@ -7,7 +7,7 @@ extension CaseMachine {
     /// Requesters see their own cases, unless withdrawn. An unverified case opens only to its chat
     /// and to our emails about it. Agents see their teams' cases, cases that they own or can take
     /// back, cases escalated to their teams, and new cases also addressed to their teams. AI agents
-    /// see their queues' cases, and reviewers their teams' cases. Admins see none.
+    /// see their queues' cases, and reviewers and integrations their teams' cases. Admins see none.
     ///
     /// Supervisors see all cases, and are the only users who see deleted or erased ones. The system
     /// and intake also see all cases, but only to make decisions.
@@ -48,6 +48,7 @@ extension CaseMachine {
         let seesTheBin = [.supervisor, .system, .intake].contains(actor.role)
         guard status != .deleted || seesTheBin else { return false }
         switch actor.role {
+        case .requester where actor.via != nil: return actor.answers(to: requester)
         case .requester where isUnverified:
             // A visitor never answers to the address that they typed, or a merge would take their
             // lines for its owner's.
@@ -63,6 +64,7 @@ extension CaseMachine {
             guard case .team(let team) = target else { return false }
             return actor.teams.contains(team)
         case .reviewer: return actor.teams.contains(team)
+        case .integration: return actor.covers(team)
         case .aiAgent: return actor.queues.contains(queue)
         case .supervisor, .system, .intake: return true
         case .admin: return false
@@ -78,9 +80,9 @@ extension CaseMachine {
     ) -> CaseRefusal {
         switch actor.role {
         case .agent where record.status == .deleted, .aiAgent where record.status == .deleted,
-            .reviewer where record.status == .deleted:
+            .reviewer where record.status == .deleted, .integration where record.status == .deleted:
             .notFound
-        case .agent, .aiAgent, .reviewer: .wrongTeam(team: record.team)
+        case .agent, .aiAgent, .reviewer, .integration: .wrongTeam(team: record.team)
         case .requester, .supervisor, .system, .intake: .notFound
         case .admin: .wrongRole(action: action, role: .admin)
         }

@@ -158,11 +158,14 @@ extension CaseCommand {
     /// If the target is another customer's, the comment is a third party's there: it moves the case,
     /// and only staff read it.
     package func passedOn(from source: CaseRecord, to target: CaseRecord) -> CaseCommand? {
+        if let relayed = relayed(on: source) { return relayed.passedOn(from: source, to: target) }
         guard case .comment(var message) = action, actor.role == .requester else { return nil }
         var command = self
         (command.target, command.expectedVersion) = (target.id, nil)
         (command.copies, command.titleFromLine, command.lineTriggers) = (CopyChoice(), "", nil)
-        if actor.answers(to: target.requester.principal), !target.isWithdrawn {
+        // An integration speaks for whoever typed the source's address, who may be a stranger.
+        let isProved = actor.via == nil || !source.isUnverified
+        if isProved, actor.answers(to: target.requester.principal), !target.isWithdrawn {
             if actor.onlyCase != nil { command.actor.onlyCase = target.id }
             command.actor.isVisitor = actor.isVisitor && target.isLiveChat
             return command
@@ -183,6 +186,7 @@ extension CaseCommand {
             onlyCase: target.id,
             origin: actor.origin
         )
+        command.actor.via = actor.via
         return command
     }
 }

@@ -4,6 +4,7 @@ extension ProfileEvent {
     /// The values of `field`.
     package enum Subject: String, Sendable {
         case profile, name, company, language, identity, note, merge
+        case externalID = "external_id"
     }
 
     /// Stands for the identity of somebody who has been erased. No identity has brackets.
@@ -48,6 +49,7 @@ extension ProfileRecord {
             compare(.name, old.details.name, change.name)
             compare(.company, old.details.company, change.company)
             compare(.language, old.details.language, change.language)
+            compare(.externalID, old.details.externalID, change.externalID)
             let removed = change.removeNote == 0 ? "" : "\(change.removeNote)"
             compare(.note, removed, change.addNote.isEmpty ? "" : "\(lastNumber)")
         }
@@ -88,4 +90,7 @@ extension ProfileRecord {
 extension PrincipalID {
     /// The key under which a shard finds the profiles that once had this identity.
     package var asFormer: PrincipalID { PrincipalID("former:" + rawValue) }
+
+    /// The key under which a shard finds the profiles with this external ID.
+    package static func external(_ id: String) -> PrincipalID { PrincipalID("external:" + id) }
 }

@@ -23,7 +23,8 @@ extension ProfileRecord {
         )
     }
 
-    /// Returns the profile after the command, one version later.
+    /// Returns the profile after the command, one version later. A change that changes nothing
+    /// returns the profile as it is.
     package func applying(
         _ command: ProfileCommand,
         at time: Timestamp
@@ -32,9 +33,10 @@ extension ProfileRecord {
             throw .staleVersion(current: version)
         }
         var next = self
-        next.version += 1
         switch command.action {
-        case .change(let change): try next.apply(change, by: command.by, at: time)
+        case .change(let change):
+            try next.apply(change, by: command.by, at: time)
+            if version > 0, next == self { return self }
         case .merge(let details, let identities, let notes):
             try next.merge(details, identities, notes, by: command.by, at: time)
         case .undoMerge(let number):
@@ -43,7 +45,10 @@ extension ProfileRecord {
             }
             next.undo(merge)
         case .forget(let identities): next.forget(identities)
+        case .reappear: break
         }
+        next.version += 1
+        next.updatedAt = time
         next.record(command, since: self, at: time)
         guard !next.identities.isEmpty else {
             throw .invalid(field: "identities", reason: "one must remain")
@@ -59,18 +64,14 @@ extension ProfileRecord {
         at time: Timestamp
     ) throws(CaseRefusal) {
         try change.check()
-        for identity in change.removeIdentities {
-            guard identities.contains(identity) else {
-                throw .invalid(field: "remove_identities", reason: "is not this customer's")
-            }
-            remove(identity)
-        }
+        for identity in change.removeIdentities { remove(identity) }
         for identity in change.addIdentities where !identities.contains(identity) {
             identities.append(identity)
         }
         details.name = change.name ?? details.name
         details.company = change.company ?? details.company
         details.language = change.language ?? details.language
+        details.externalID = change.externalID ?? details.externalID
         if change.removeNote > 0 {
             guard let index = notes.firstIndex(where: { $0.number == change.removeNote }) else {
                 throw .invalid(field: "remove_note", reason: "is no note of this customer")
@@ -138,7 +139,7 @@ extension ProfileRecord {
     }
 
     private static var values: [WritableKeyPath<ProfileDetails, String>] {
-        [\.name, \.company, \.language]
+        [\.name, \.company, \.language, \.externalID]
     }
 
     fileprivate static func require(_ count: Int, _ field: String, max: Int) throws(CaseRefusal) {
@@ -149,7 +150,7 @@ extension ProfileRecord {
 extension ProfileChange {
     /// Checks the values by themselves. A node does so too, to keep bad ones out of the log.
     package func check() throws(CaseRefusal) {
-        for (text, field) in [(name, "name"), (company, "company")]
+        for (text, field) in [(name, "name"), (company, "company"), (externalID, "external_id")]
         where text?.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F }) == true {
             throw .invalid(field: field, reason: "must be one line")
         }

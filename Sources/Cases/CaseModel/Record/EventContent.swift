@@ -23,8 +23,9 @@ extension CaseEvent {
         case .created(let new): return role.isPerson ? new.firstMessage.text : nil
         case .commentAdded(let message, false):
             let isAcknowledgement = role == .intake && outgoingMail != nil
-            return role.isStaff || role == .system || isAcknowledgement ? message.text : nil
-        case .noteAdded(let text, _), .drafted(let text): return role.isStaff ? text : nil
+            return role.speaksForCompany || role == .system || isAcknowledgement
+                ? message.text : nil
+        case .noteAdded(let text, _), .drafted(let text): return role.speaksForCompany ? text : nil
         case .replyScheduled(let message): return message.text
         default: return nil
         }

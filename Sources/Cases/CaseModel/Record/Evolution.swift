@@ -66,6 +66,7 @@ extension CaseRecord {
             begin(new)
             hasSpoken = new.channel == .call || new.asOwner && actor.role.isPerson
             senders = new.senders
+            isRelayed = actor.via != nil && new.channel != .call
             setCopies(new.firstMessage.interaction?.copies ?? [], byStaff: false)
             beginVerification(of: new)
             // An agent who creates a case as its owner is already talking to the customer, so the
@@ -111,7 +112,10 @@ extension CaseRecord {
                 alsoFor = []
             }
         case .commentAdded(let message, let byThirdParty):
+            // An integration's reply answers nobody, so the case goes on as if there were none.
+            guard actor.role != .integration else { return }
             isUnanswered = isUnanswered && actor.role == .system
+            if actor.role == .requester, actor.via != nil { isRelayed = true }
             if !byThirdParty { take(message, by: actor.role, action, at: at) }
             // Mail from the customer or a human agent updates the Cc list. Automatic mail goes only
             // to the customer and leaves the list unchanged.
@@ -331,6 +335,7 @@ extension CaseRecord {
         priority = new.priority
         tags = new.tags
         fields = new.fields
+        externalID = new.externalID
         links = new.links
         alsoFor = new.alsoFor
         isSample = new.isSample
@@ -419,6 +424,7 @@ extension CaseRecord {
         case FieldName.requester:
             requester.principal = PrincipalID(value)
             visitor?.signedAs = ""
+            isRelayed = false
             forgetSenders()
         case FieldName.requesterName:
             nameCaller(value)
@@ -434,6 +440,7 @@ extension CaseRecord {
         case FieldName.chatEnded: break  // See `applyToChat`.
         case FieldName.requesterPhone: requester.phone = value
         case FieldName.unread: isUnread = false
+        case FieldName.externalID: externalID = value
         case FieldName.priority: priority = Priority(label: value) ?? priority
         default:
             let custom = String(name.dropFirst(FieldName.customPrefix.count))
@@ -454,6 +461,7 @@ extension CaseRecord {
         visitor = nil
         tags = []
         fields = []
+        externalID = ""
         links = []
         (merge, mergeSources) = (nil, [])
         mentions = []
@@ -554,7 +562,7 @@ extension Role {
     package var isStaff: Bool {
         switch self {
         case .agent, .supervisor, .aiAgent: true
-        case .requester, .reviewer, .admin, .system, .intake: false
+        case .requester, .reviewer, .admin, .system, .intake, .integration: false
         }
     }
 }

@@ -36,7 +36,7 @@ extension CaseEvent {
             // the old values may be another customer's details.
             let isInside =
                 name.hasPrefix(FieldName.customPrefix) || name.hasPrefix(FieldName.requester)
-                || name == FieldName.unread
+                || name == FieldName.unread || name == FieldName.externalID
             return isInside ? nil : self
         case .linked(let link):
             return link.kind == .relatedTo ? nil : self

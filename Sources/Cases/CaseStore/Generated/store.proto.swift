@@ -60,6 +60,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var limit: Int
         internal var isInCall: Bool
         internal var mentioned: PrincipalID?
+        internal var externalID: String?
 
         internal init(
             scope: Actor?,
@@ -78,7 +79,8 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             after: CaseSortKey? = nil,
             limit: Int = 100,
             isInCall: Bool = false,
-            mentioned: PrincipalID? = nil
+            mentioned: PrincipalID? = nil,
+            externalID: String? = nil
         ) {
             self.scope = scope
             self.statuses = statuses
@@ -97,9 +99,11 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.limit = limit
             self.isInCall = isInCall
             self.mentioned = mentioned
+            self.externalID = externalID
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(440, self.externalID)
             writer.optional(240, self.mentioned)
             writer.plain(105, self.isInCall)
             writer.plain(18, self.limit)
@@ -137,6 +141,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.limit = try reader.plain(18)
             self.isInCall = try reader.plain(105)
             self.mentioned = try reader.optional(240)
+            self.externalID = try reader.optional(440)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -157,6 +162,7 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
             guard left.limit == right.limit else { return false }
             guard left.isInCall == right.isInCall else { return false }
             guard left.mentioned == right.mentioned else { return false }
+            guard left.externalID.hasSameBytes(as: right.externalID) else { return false }
             return true
         }
     }
@@ -249,6 +255,11 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         get { box.value.mentioned }
         _modify { Box.makeUnique(&box); yield &box.value.mentioned }
     }
+    /// Matches only cases with this external ID.
+    package var externalID: String? {
+        get { box.value.externalID }
+        _modify { Box.makeUnique(&box); yield &box.value.externalID }
+    }
 
     package init(
         scope: Actor?,
@@ -267,9 +278,10 @@ package struct CaseQuery: Hashable, Sendable, ProtoMessage, CustomReflectable {
         after: CaseSortKey? = nil,
         limit: Int = 100,
         isInCall: Bool = false,
-        mentioned: PrincipalID? = nil
+        mentioned: PrincipalID? = nil,
+        externalID: String? = nil
     ) {
-        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, updatedSince: updatedSince, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned))
+        box = Box(Fields(scope: scope, statuses: statuses, queue: queue, team: team, owner: owner, requesters: requesters, priorities: priorities, needsHelpIn: needsHelpIn, channel: channel, tag: tag, isUnread: isUnread, updatedSince: updatedSince, sort: sort, after: after, limit: limit, isInCall: isInCall, mentioned: mentioned, externalID: externalID))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -442,6 +454,8 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
     package var after: CaseOutline
     /// The time at which the coordinator must next act on the case, as of this command.
     package var dueAt: Timestamp?
+    /// See `AuditEntry.via`.
+    package var via: PrincipalID?
 
     package init(
         position: UInt64 = 0,
@@ -456,7 +470,8 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
         publicEntryCount: UInt32 = 0,
         before: CaseOutline? = nil,
         after: CaseOutline,
-        dueAt: Timestamp? = nil
+        dueAt: Timestamp? = nil,
+        via: PrincipalID? = nil
     ) {
         self.position = position
         self.at = at
@@ -471,9 +486,11 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
         self.before = before
         self.after = after
         self.dueAt = dueAt
+        self.via = via
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(440, self.via)
         writer.optional(13, self.dueAt)
         writer.plain(12, self.after)
         writer.optional(11, self.before)
@@ -503,6 +520,7 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
         self.before = try reader.optional(11)
         self.after = try reader.plain(12)
         self.dueAt = try reader.optional(13)
+        self.via = try reader.optional(440)
     }
 }
 

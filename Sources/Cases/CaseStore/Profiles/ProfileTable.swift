@@ -29,8 +29,9 @@ struct ProfileTable {
         let (before, words) = (old.map(ProfileWords.rows) ?? [], ProfileWords.rows(of: profile))
         if let old { try removeKeys(of: old, words: before.subtracting(words)) }
         let id = profile.id
-        try sql.run("INSERT OR REPLACE INTO profiles VALUES (?, NULL, ?)", id, profile.encodedBytes)
-        for identity in profile.keys {
+        let insert = "INSERT OR REPLACE INTO profiles VALUES (?, NULL, ?, ?)"
+        try sql.run(insert, id, profile.updatedAt, profile.encodedBytes)
+        for identity in profile.keys + profile.externalKeys {
             try sql.run(
                 "INSERT OR IGNORE INTO profile_identities VALUES (?, ?)",
                 identity.rawValue,
@@ -45,14 +46,14 @@ struct ProfileTable {
     func erase(_ profile: ProfileRecord, at time: Timestamp) throws(StoreError) {
         try removeKeys(of: profile, words: ProfileWords.rows(of: profile))
         try sql.run(
-            "UPDATE profiles SET erased_at = ?, record = NULL WHERE id = ?",
+            "UPDATE profiles SET erased_at = ?, updated_at = NULL, record = NULL WHERE id = ?",
             time,
             profile.id
         )
     }
 
     private func removeKeys(of profile: ProfileRecord, words: Set<[UInt8]>) throws(StoreError) {
-        for identity in profile.keys {
+        for identity in profile.keys + profile.externalKeys {
             let delete = "DELETE FROM profile_identities WHERE identity = ? AND profile = ?"
             try sql.run(delete, identity.rawValue, profile.id)
         }
@@ -67,6 +68,11 @@ struct ProfileTable {
 }
 
 extension ProfileRecord {
-    /// The profile's rows in `profile_identities`.
+    /// The profile's rows in `profile_identities` that name a person.
     var keys: [PrincipalID] { identities + formerIdentities.map(\.asFormer) }
+
+    /// The profile's row in `profile_identities` for its external ID, if it has one.
+    fileprivate var externalKeys: [PrincipalID] {
+        details.externalID.isEmpty ? [] : [PrincipalID.external(details.externalID)]
+    }
 }

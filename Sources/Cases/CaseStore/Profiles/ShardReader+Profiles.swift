@@ -34,6 +34,20 @@ extension ShardReader {
         return try sql.all(select, end, limit) { try $0.value(0, as: ProfileRecord.self) }
     }
 
+    /// Returns up to `limit` profiles whose last change and ID come after `time` and `id`, in that
+    /// order.
+    package func profiles(
+        updatedAfter time: Int64,
+        id: Int64,
+        limit: Int
+    ) throws(StoreError) -> [ProfileRecord] {
+        let select = """
+            SELECT record FROM profiles INDEXED BY profiles_updated
+            WHERE (updated_at, id) > (?, ?) ORDER BY updated_at, id LIMIT ?
+            """
+        return try sql.all(select, time, id, limit) { try $0.value(0, as: ProfileRecord.self) }
+    }
+
     /// Returns whether the requester has a case of any status here. It costs two index lookups.
     package func hasCase(of requester: PrincipalID) throws(StoreError) -> Bool {
         let select = """

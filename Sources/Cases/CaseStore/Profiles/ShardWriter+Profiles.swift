@@ -37,6 +37,8 @@ extension ShardWriter {
         switch Result(catching: { () throws(CaseRefusal) in try before.applying(command, at: time) }
         ) {
         case .failure(let refusal): return .refused(refusal)
+        case .success(let profile) where profile.version == before.version:
+            return .profile(ProfileReceipt(id: profile.id, version: profile.version))
         case .success(let profile):
             try profiles.save(profile, over: old)
             // Erasing a person who has left the profile reaches only its history, so the log

@@ -130,6 +130,7 @@ struct CaseSelection {
             add("id IN (SELECT case_id FROM timers WHERE kind = \(kind))")
         }
         if !query.priorities.isEmpty { add(Self.any("priority", query.priorities.map(\.rawValue))) }
+        add("external_id = ?", query.externalID)
         add("team = ?", query.team?.rawValue)
         add("owner = ?", query.owner?.rawValue)
         if !query.requesters.isEmpty { addAny("requester", query.requesters.map(\.rawValue)) }
@@ -196,6 +197,8 @@ struct CaseSelection {
                 add("\(others) AND NOT (team IN (\(marks)) OR owner IS ?)", values: names)
             }
         case .reviewer: addAny("team", actor.teams.map(\.rawValue))
+        case .integration:
+            if !actor.teams.isEmpty { addAny("team", actor.teams.map(\.rawValue)) }
         case .aiAgent: addAny("queue", actor.queues.map(\.rawValue))
         case .supervisor, .system, .intake, .admin: break
         }

@@ -43,6 +43,7 @@ extension FeedItem {
         )
         before?.requester = names.former ?? names.requester
         after.requester = names.requester
+        via = head.via
     }
 
     /// Returns whether the actor sees this feed item as a change, as a removal, or not at all.

@@ -22,6 +22,8 @@ package struct HistoryEntry: Hashable, Sendable {
     var rawDigest: SHA256Digest?
     /// True if a supervisor has removed the message, which leaves the event without text.
     package var isRedacted = false
+    /// The integration that handed in the customer's words.
+    package var via: PrincipalID?
 
     package var hasRaw: Bool { rawDigest != nil }
 
@@ -47,7 +49,8 @@ package struct HistoryEntry: Hashable, Sendable {
                 isStaffOnly: forCustomer == nil,
                 event: item.event,
                 rawDigest: item.rawDigest,
-                isRedacted: item.isRedacted
+                isRedacted: item.isRedacted,
+                via: head.via
             )
         }
     }

@@ -22,6 +22,7 @@ extension CaseQuery {
     /// True if a filter that matches few cases has an index of its own, so that no walk is needed.
     var isNarrow: Bool {
         isOfRequester || isInCall || needsHelpIn != nil || isUnread || mentioned != nil
+            || externalID != nil
     }
 
     /// The sets of rows that a lookup or a count reads one by one.
@@ -110,6 +111,7 @@ extension CaseSelection {
     }
 
     private var narrowIndex: String? {
+        if query.externalID != nil { return "INDEXED BY \(part.table)_external" }
         if query.isOfRequester { return "INDEXED BY \(part.table)_requested" }
         if query.isInCall || query.mentioned != nil { return "NOT INDEXED" }
         if query.needsHelpIn != nil { return "INDEXED BY cases_needing_help" }

@@ -8,7 +8,7 @@ import ReplicaStore
 enum ShardSchema {
     /// "CaSh" in ASCII.
     static let applicationID: Int64 = 0x4361_5368
-    static let version: Int64 = 12
+    static let version: Int64 = 13
 
     static let format = FileFormat(applicationID: applicationID, version: version, schema: sql)
 
@@ -32,6 +32,7 @@ enum ShardSchema {
         promised_at INTEGER,
         ranked_at INTEGER,
         words TEXT NOT NULL,
+        external_id TEXT,
         record BLOB NOT NULL
         """
 
@@ -83,6 +84,7 @@ enum ShardSchema {
         CREATE INDEX cases_unread ON cases (owner, id) WHERE unread = 1;
         CREATE INDEX cases_requested ON cases (requester, id);
         CREATE INDEX cases_words ON cases (closed_at, id, words);
+        CREATE INDEX cases_external ON cases (external_id) WHERE external_id IS NOT NULL;
         CREATE TABLE timers (
             at INTEGER NOT NULL,
             case_id INTEGER NOT NULL,
@@ -131,6 +133,7 @@ enum ShardSchema {
         CREATE INDEX archived_updated ON archived (updated_at, id);
         CREATE INDEX archived_requested ON archived (requester, id);
         CREATE INDEX archived_words ON archived (closed_at, id, words);
+        CREATE INDEX archived_external ON archived (external_id) WHERE external_id IS NOT NULL;
         CREATE TABLE changes (
             position INTEGER PRIMARY KEY,
             at INTEGER NOT NULL,
@@ -227,7 +230,10 @@ enum ShardSchema {
         ) WITHOUT ROWID;
         -- Each page of the desk asks for the calls in progress, which would scan all timers.
         CREATE INDEX timers_of_calls ON timers (case_id) WHERE kind = 13;
-        CREATE TABLE profiles (id INTEGER PRIMARY KEY, erased_at INTEGER, record BLOB);
+        CREATE TABLE profiles (
+            id INTEGER PRIMARY KEY, erased_at INTEGER, updated_at INTEGER, record BLOB
+        );
+        CREATE INDEX profiles_updated ON profiles (updated_at, id);
         CREATE INDEX profiles_erased ON profiles (erased_at) WHERE erased_at IS NOT NULL;
         CREATE TABLE profile_identities (
             identity TEXT NOT NULL, profile INTEGER NOT NULL, PRIMARY KEY (identity, profile)

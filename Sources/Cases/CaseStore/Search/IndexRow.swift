@@ -105,7 +105,7 @@ extension TextQuery {
             let teams = actor.teams.map(IndexLabel.team)
             switch actor.role {
             case .agent: groups.append(teams + [.owner(actor.id), .elsewhere])
-            case .reviewer: groups.append(teams)
+            case .reviewer, .integration: groups.append(teams)
             case .aiAgent: groups.append(actor.queues.map(IndexLabel.queue))
             case .supervisor, .system, .intake, .admin, .requester: break
             }

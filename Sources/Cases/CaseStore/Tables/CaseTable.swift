@@ -63,6 +63,9 @@ private struct CaseColumn: Sendable {
         CaseColumn(name: "words", isSteady: true) {
             .words(title: $0.record.title, $0.record.requester)
         },
+        CaseColumn(name: "external_id", isSteady: true) {
+            .text($0.record.externalID.isEmpty ? nil : $0.record.externalID)
+        },
     ]
 }
 

@@ -51,7 +51,7 @@ extension CaseQuery {
     var isTallied: Bool {
         isByColumns && owner == nil && requesters.isEmpty && priorities.isEmpty
             && channel == nil && updatedSince == nil && needsHelpIn == nil && !isUnread && !isInCall
-            && mentioned == nil
+            && mentioned == nil && externalID == nil
             && (sort == .queue || !statuses.isEmpty && !statuses.contains(.deleted))
             && sort != .due && [nil, .supervisor, .agent, .reviewer].contains(scope?.role)
     }

@@ -14,10 +14,12 @@ extension CaseOperation {
     ///
     /// If no person has accepted the case, you become its owner, even above your case limit. A reply
     /// sets the case to pending, unless the queue or the reply says to keep it open. The email also
-    /// goes to everyone on the customer's Cc list.
-    public static func comment(_ text: String) -> CaseOperation {
+    /// goes to everyone on the customer's Cc list. An integration's reply leaves in the company's name,
+    /// changes neither status nor assignee, and is no first response.
+    public static func comment(_ text: String, fromCustomer: Bool = false) -> CaseOperation {
         CaseOperation(.comment(.with {
             $0.text = text
+            $0.fromCustomer = fromCustomer
         }))
     }
 
@@ -323,7 +325,7 @@ extension CaseOperation {
     package init?(named name: String, _ value: (_ field: String) -> String) {
         switch name {
         case "comment":
-            self = .comment(value("text"))
+            self = .comment(value("text"), fromCustomer: !value("from_customer").isEmpty)
         case "send-scheduled-reply":
             self = .sendScheduledReply(entry: UInt64(value("entry")) ?? 0)
         case "cancel-scheduled-reply":

@@ -552,8 +552,8 @@ extension CaseClient {
     /// The calls of the service `Customers`.
     public var customers: Customers { Customers(client: self) }
 
-    /// The customer service, for agents and supervisors. A profile groups a customer's identities for
-    /// staff, and gives no access to any case.
+    /// The customer service, for agents, supervisors and integrations. A profile groups a customer's
+    /// identities for staff. It belongs to no team, and gives no access to any case.
     ///
     /// The field `customer` of each request takes any of: a `Customer.id`, an email address, a phone
     /// number, a `mailto:`, `tel:` or `visitor:` URI, a requester's name in the directory, or the ID of
@@ -562,21 +562,26 @@ extension CaseClient {
         let client: CaseClient
 
         /// Reads a customer, with a page of the cases of all their identities. It works without a profile
-        /// too. A reviewer reads only the customers of their teams' cases.
+        /// too. Somebody who has neither a profile nor a case is `not_found`. A reviewer reads only the
+        /// customers of their teams' cases.
         /// - Parameters:
-        ///   - customer: The customer: an ID, an email address, a phone number, or the ID of one of their cases.
+        ///   - customer: The customer: an ID, an email address, a phone number, or the ID of one of their cases. Give
+        ///     either this or `external_id`.
+        ///   - externalID: Finds the customer by `Customer.external_id`. That of a profile that was merged away leads to the
+        ///     one that took it in.
         ///   - pageSize: The number of cases, from 1 to 500. 0 selects the default of 50.
         ///   - pageToken: The token from the previous page.
         ///   - withDeleted: If true, the cases in the trash are listed too. Supervisors only.
         ///   - options: The deadline and token of this call.
         public func get(
-            _ customer: String,
+            _ customer: String = "",
+            externalID: String = "",
             pageSize: UInt32 = 0,
             pageToken: String = "",
             withDeleted: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> CustomerResponse {
-            try await client.read(CustomersMethods.get, .with { $0.customer = customer; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.withDeleted = withDeleted }, options)
+            try await client.read(CustomersMethods.get, .with { $0.customer = customer; $0.externalID = externalID; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.withDeleted = withDeleted }, options)
         }
 
         /// Finds customers by the beginnings of words in their name, company or addresses, or by a phone
@@ -600,23 +605,27 @@ extension CaseClient {
 
         /// Lists customers with or without a profile, by their newest case that the caller may see, newest
         /// first. A profile without such a case stands at the time of its creation. A reviewer gets only the
-        /// customers of their teams' cases.
+        /// customers of their teams' cases. With `updated_since` it lists the profiles that have changed.
         /// - Parameters:
         ///   - words: If set, lists only the customers that match as in `Find`, unverified ones too. A search has one
         ///     page.
-        ///   - pageSize: The number of customers, from 1 to 50. 0 selects the default of 50.
+        ///   - updatedSince: If set, lists only the profiles that were created or changed at or after this time, the oldest
+        ///     change first. It does not go with a search.
+        ///   - pageSize: The number of customers, from 1 to 100. The default is 50.
         ///   - pageToken: The token from the previous page.
         ///   - options: The deadline and token of this call.
         public func list(
             matching words: String = "",
+            updatedSince: Date? = nil,
             pageSize: UInt32 = 0,
             pageToken: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> ListCustomersResponse {
-            try await client.read(CustomersMethods.list, .with { $0.words = words; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+            try await client.read(CustomersMethods.list, .with { $0.words = words; $0.updatedSince = updatedSince; $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
-        /// Changes a profile. If the customer has none, the call creates it.
+        /// Changes a profile. If the customer has none, the call creates it, also for somebody who has no
+        /// case yet. A change that changes nothing succeeds, and keeps the version.
         /// - Parameters:
         ///   - request: The request.
         ///   - options: The idempotency key, deadline and token of this call.
@@ -629,7 +638,8 @@ extension CaseClient {
         }
 
         /// Makes one customer of two. The older profile gets the other's identities and notes, and its
-        /// name, company and language where it has none. Neither customer needs a profile beforehand.
+        /// name, company, language and external ID where it has none. Neither customer needs a profile
+        /// beforehand.
         /// - Parameters:
         ///   - customer: One customer. Required.
         ///   - other: The other customer. Required.

@@ -354,6 +354,26 @@ extension CountedCase {
     }
 }
 
+extension Customer {
+    /// The time at which the profile was created. Null if there is no profile.
+    public var createdAt: Date? {
+        get { Date?(milliseconds: createdAtMs) }
+        set { createdAtMs = newValue.milliseconds }
+    }
+
+    /// The time of the profile's last change. Null if there is no profile.
+    public var updatedAt: Date? {
+        get { Date?(milliseconds: updatedAtMs) }
+        set { updatedAtMs = newValue.milliseconds }
+    }
+
+    /// The time of the last message or new case among their newest cases. Only `List` sets it.
+    public var lastContactAt: Date? {
+        get { Date?(milliseconds: lastContactAtMs) }
+        set { lastContactAtMs = newValue.milliseconds }
+    }
+}
+
 extension CustomerEvent {
     /// The time of the change.
     public var at: Date {
@@ -378,11 +398,12 @@ extension CustomerMerge {
     }
 }
 
-extension ListedCustomer {
-    /// The time of the last message or new case among their newest cases. 0 if they have none.
-    public var lastContactAt: Date? {
-        get { Date?(milliseconds: lastContactAtMs) }
-        set { lastContactAtMs = newValue.milliseconds }
+extension ListCustomersRequest {
+    /// If set, lists only the profiles that were created or changed at or after this time, the oldest
+    /// change first. It does not go with a search.
+    public var updatedSince: Date? {
+        get { Date?(milliseconds: updatedSinceMs) }
+        set { updatedSinceMs = newValue.milliseconds }
     }
 }
 

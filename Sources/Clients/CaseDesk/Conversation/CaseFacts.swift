@@ -55,6 +55,9 @@ struct CaseFacts: Component {
         if let survey = record.survey {
             facts.append((t("CSAT"), "\(survey.rating) / 5 \(survey.text)"))
         }
+        if !record.externalID.isEmpty {
+            facts.append((t("External ID"), #"<span translate="no">\#(record.externalID)</span>"#))
+        }
         return facts + customFields
     }
 

@@ -33,17 +33,18 @@ struct ChatLines {
     /// Renders a line, after the note that the replies before it may need.
     mutating func add(_ entry: CaseEntry) -> [HTML] {
         let continues = previous.map {
-            $0.isByStaff == entry.isByStaff && (!$0.isByStaff || $0.author.id == entry.author.id)
-                && $0.isUnverified == entry.isUnverified
+            $0.isOurs == entry.isOurs && (!$0.isOurs || $0.author.id == entry.author.id)
+                && $0.isUnverified == entry.isUnverified && $0.via == entry.via
                 && entry.atMs - $0.atMs <= Self.pauseMillisecondsMax
         }
         // A visitor who has written since has evidently seen the replies.
         let isEvident = previous?.replyState == .seen && entry.replyState != .sent
         let note = isEvident || previous?.replyState == entry.replyState ? [] : end()
         previous = entry
-        let (author, isOurs) = (log.author(entry), entry.isByStaff)
+        let (author, isOurs) = (log.author(entry), entry.isOurs)
         let isLabelled = entry.role == .aiAgent && !entry.isByBuiltInAIAgent
-        let role: HTML? = isLabelled ? "<span>\(t("AI agent"))</span>" : nil
+        var role: HTML? = isLabelled ? "<span>\(t("AI agent"))</span>" : nil
+        if !entry.via.isEmpty { role = "<span>\(t("via \(entry.viaName)"))</span>" }
         let header: HTML =
             continues == true
             ? .nothing

@@ -37,12 +37,13 @@ struct CollisionCheck {
             : entry.kind == .status && !isOffer
         switch entry.role {
         case .aiAgent: return isWritten && entry.kind == .comment
-        case .agent, .supervisor:
+        case .agent, .supervisor, .integration:
             // The user must see a change of requester before submitting. Otherwise their reply
             // could go to the wrong customer.
             let isExchange = entry.kind == .field && entry.field == "requester"
-            return isTransition || isExchange
-                || (isWritten && [.comment, .note].contains(entry.kind))
+            // An integration's notes come all the time, and answer nobody.
+            let isNote = entry.kind == .note && entry.role != .integration
+            return isTransition || isExchange || (isWritten && (entry.kind == .comment || isNote))
         case .requester:
             return entry.version > seen && (isTransition || (isWritten && entry.kind == .comment))
         // Show new mail from a third party before the user's text is submitted. Skip the help
@@ -116,4 +117,6 @@ extension Desk {
 extension CaseEntry {
     /// True if the entry's actor is an agent, a supervisor or an AI agent.
     var isByStaff: Bool { [.agent, .supervisor, .aiAgent].contains(role) }
+    /// True if the entry's actor is staff or an integration.
+    var isOurs: Bool { isByStaff || role == .integration }
 }

@@ -290,6 +290,8 @@ struct ConversationLog {
         if side == .notes { remarks.append(t("Internal note")) }
         if side == .machine { remarks.append(t("Automated message")) }
         if entry.role == .aiAgent, !entry.isByBuiltInAIAgent { remarks.append(t("AI agent")) }
+        if entry.role == .integration { remarks.append(t("Integration")) }
+        if !entry.via.isEmpty { remarks.append(t("via \(entry.viaName)")) }
         if side != .notes, isFromBeforeChange(entry) {
             remarks.append(t("Hidden from the new customer"))
         }

@@ -30,7 +30,7 @@ extension CustomField {
 }
 
 extension CaseFacts {
-    /// The defined custom fields, and after them the values that programs keep under other names.
+    /// The defined custom fields, and after them the values whose definitions have been removed.
     var customFields: [(String, HTML)] {
         let values = opened.record.fields
         let defined = opened.fields.compactMap { field -> (String, HTML)? in

@@ -196,6 +196,7 @@ struct EventLine {
         case "requester.name": t("Customer's name")
         case "requester.address": t("Email address")
         case "requester.phone": t("Phone number")
+        case "external_id": t("External ID")
         default:
             log.fields.first { "fields.\($0.name)" == entry.field }?.title
                 ?? String(entry.field.trimmingPrefix("fields."))

@@ -47,13 +47,13 @@ struct RefusalNotice: Component {
         // A reply's own command may also take the case or set it to Pending.
         let replies = Set(entries.filter { $0.kind == .comment }.map(\.version))
         let sentences = [
-            names { $0.kind == .comment && $0.isByStaff }.map {
+            names { $0.kind == .comment && $0.isOurs }.map {
                 t("\($0) replied in the meantime.")
             },
-            names { $0.kind == .comment && !$0.isByStaff }.map {
+            names { $0.kind == .comment && !$0.isOurs }.map {
                 t("\($0) sent a new message in the meantime.")
             },
-            names { !replies.contains($0.version) && $0.isByStaff }.map {
+            names { !replies.contains($0.version) && $0.isOurs }.map {
                 t("\($0) updated this case in the meantime.")
             },
         ].compactMap(\.self)

@@ -50,15 +50,14 @@ struct ProfileListPage: Component {
         )
     }
 
-    private func row(_ listed: ListedCustomer) -> [HTML] {
-        let customer = listed.customer
+    private func row(_ customer: Customer) -> [HTML] {
         let name = t.name(of: customer)
-        let doubt: HTML? = listed.isUnverified ? Frame.unverified(t) : nil
+        let doubt: HTML? = customer.isUnverified ? Frame.unverified(t) : nil
         let ways = (customer.addresses.prefix(1) + customer.phones.prefix(1)).joined(
             separator: " · "
         )
         let contact = Moment(
-            at: listed.lastContactAtMs,
+            at: customer.lastContactAtMs,
             past: t("\(Moment.gap) ago"),
             t: t,
             now: session.now
@@ -70,7 +69,7 @@ struct ProfileListPage: Component {
             """,
             #"<span translate="no">\#(ways)</span>"#,
             #"<span translate="no">\#(customer.company)</span>"#,
-            listed.lastContactAtMs == 0 ? "–" : contact.html, "\(listed.caseCount)",
+            customer.lastContactAtMs == 0 ? "–" : contact.html, "\(customer.caseCount ?? 0)",
         ]
     }
 

@@ -154,8 +154,13 @@ struct ProfilePage {
         let language: HTML? =
             customer.language.isEmpty
             ? nil : "<p>\(t("Language: \(t.name(ofLanguage: customer.language))"))</p>"
-        guard forms.mayEdit || language != nil else { return nil }
-        return section(t("Customer profile"), "\(language)\(forms.details("\(t("Edit profile"))"))")
+        let external: HTML? =
+            customer.externalID.isEmpty
+            ? nil
+            : #"<p>\#(t("External ID")): <span translate="no">\#(customer.externalID)</span></p>"#
+        guard forms.mayEdit || language != nil || external != nil else { return nil }
+        let edit = forms.details("\(t("Edit profile"))")
+        return section(t("Customer profile"), "\(language)\(external)\(edit)")
     }
 
     private var merges: HTML? {

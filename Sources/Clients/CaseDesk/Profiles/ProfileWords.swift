@@ -34,6 +34,7 @@ extension Language {
         case .name: return changed(self("Name"))
         case .company: return changed(self("Company"))
         case .language: return changed(self("Language"))
+        case .externalID: return changed(self("External ID"))
         case .identity: return isRemoval ? self("Removed \(from)") : self("Added \(to)")
         case .merge: return isRemoval ? self("Separated from \(from)") : self("Merged with \(to)")
         case .note where isRemoval: return self("Note deleted")

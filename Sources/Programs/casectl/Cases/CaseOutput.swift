@@ -22,6 +22,7 @@ extension Session {
         var lines = FieldLines()
         lines.add("id", record.idText)
         lines.add("number", record.number.description)
+        lines.add("external id", record.externalID)
         lines.add("title", record.title)
         lines.add("status", label(record.statusIfKnown))
         if let spam = record.spam { lines.add("spam", "\(spam.reason.label) \(spam.source)") }

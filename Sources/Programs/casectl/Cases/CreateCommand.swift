@@ -14,7 +14,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
     )
 
     static let textHelp =
-        "The first message. From staff it is an internal note, unless --send is given."
+        "The first message. From an integration it is the customer's. From staff it is an internal note, unless --send is given."
     static let isTextRequired = true
 
     @OptionGroup var text: TextOptions<Self>
@@ -63,6 +63,9 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
     @Option(help: "A custom field, as name=value. Repeatable.")
     var field: [String] = []
 
+    @Option(name: .customLong("external-id"), help: "The case's ID in another system.")
+    var externalID: String = ""
+
     @Option(help: "A link, as follow-up-of:ID or related-to:ID. Repeatable.")
     var link: [String] = []
 
@@ -88,6 +91,7 @@ struct CreateCommand: AsyncParsableCommand, TextCommand {
             new.tags = tag
             new.fields = fields
             new.links = links
+            new.externalID = externalID
             new.asOwner = asOwner
             new.send = send
             (new.copyTo, new.bcc) = (cc, bcc)

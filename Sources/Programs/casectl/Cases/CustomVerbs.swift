@@ -11,6 +11,9 @@ struct CommentVerb: CaseVerb {
     @Flag(help: "Leave the case open instead of setting it to pending.")
     var keepOpen = false
 
+    @Flag(help: "As an integration, hand in the customer's own words.")
+    var fromCustomer = false
+
     @Option(
         help: .init(
             "Add this public article's text and link after your own text, which is then optional.",
@@ -45,7 +48,9 @@ struct CommentVerb: CaseVerb {
     }
 
     private func operation(_ text: String) -> CaseOperation {
-        CaseOperation.comment(text, keepOpen: keepOpen).inCopy(copies)
+        let reply: CaseOperation =
+            fromCustomer ? .comment(text, fromCustomer: true) : .comment(text, keepOpen: keepOpen)
+        return reply.inCopy(copies)
     }
 
     private func quoting(_ name: String, _ session: Session) async throws -> CaseOperation {
@@ -295,10 +300,16 @@ struct UpdateVerb: CaseVerb {
     )
     var field: [String] = []
 
+    @Option(
+        name: .customLong("external-id"),
+        help: "The case's ID in another system; also on a closed case."
+    )
+    var externalID: String?
+
     @OptionGroup var target: VerbOptions
 
     func validate() throws {
-        let texts = [title, requesterName, requesterAddress, requesterPhone]
+        let texts = [title, requesterName, requesterAddress, requesterPhone, externalID]
         guard texts.contains(where: { $0 != nil }) || priority != nil || !field.isEmpty
         else { throw ValidationError("say what to change: --title, --priority, --field …") }
     }
@@ -311,6 +322,7 @@ struct UpdateVerb: CaseVerb {
         update.requesterPhone = requesterPhone
         update.priority = priority
         update.fields = try field.map { try NamedValues.read($0, option: "--field") }
+        update.externalID = externalID
         return .update(update)
     }
 }

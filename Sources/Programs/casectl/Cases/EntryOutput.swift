@@ -28,8 +28,9 @@ extension CaseEntry {
             )
         }
         let sender = ([handOver != nil ? "escalation" : writer] + doubts).joined(separator: ", ")
+        let relay = via.isEmpty ? "" : " via \(viaName)"
         let mark = kind == .draft ? " (draft)" : staffOnly ? " (internal)" : ""
-        var text = "\n\(Times.text(atMs))  \(sender)\(mark)\(fate)\n"
+        var text = "\n\(Times.text(atMs))  \(sender)\(relay)\(mark)\(fate)\n"
         for line in shownText.split(separator: "\n", omittingEmptySubsequences: false) {
             text += line.isEmpty ? "\n" : "    \(line)\n"
         }

@@ -113,6 +113,9 @@ struct ListCommand: SessionCommand {
     )
     var view: String?
 
+    @Option(name: .customLong("external-id"), help: "Only with this ID in another system.")
+    var externalID: String = ""
+
     @Option(help: "Only with this tag.")
     var tag: String = ""
 
@@ -174,6 +177,7 @@ struct ListCommand: SessionCommand {
         query.channel = channel
         query.inCall = inCall
         query.mentionsMe = mentions
+        query.externalID = externalID
         query.words = find
         query.pageSize = all ? 500 : UInt32(min(limit, 500))
         query.order = order?.value

@@ -12,6 +12,8 @@ extension CustomerCommand {
         @Option(help: "The name.") var name: String?
         @Option(help: "The company.") var company: String?
         @Option(help: "The customer's language, as a code such as sv.") var speaks: String?
+        @Option(name: .customLong("external-id"), help: "The customer's ID in another system.")
+        var externalID: String?
         @Option(help: "An email address or phone number to add. Repeatable.") var add: [String] = []
         @Option(help: "An email address or phone number to remove. Repeatable.") var remove:
             [String] = []
@@ -28,7 +30,8 @@ extension CustomerCommand {
             guard global.language == nil else {
                 throw ValidationError("give the customer's language with --speaks")
             }
-            let isGiven = [name, company, speaks].contains { $0 != nil } || removeNote != nil
+            let isGiven =
+                [name, company, speaks, externalID].contains { $0 != nil } || removeNote != nil
             guard isGiven || !(add + remove).isEmpty || !note.isEmpty else {
                 throw ValidationError("say what to change: --name, --add, --note …")
             }
@@ -40,6 +43,7 @@ extension CustomerCommand {
             (request.name, request.company, request.language) = (name, company, speaks)
             (request.addIdentities, request.removeIdentities) = (add, remove)
             (request.addNote, request.removeNote) = (try Texts.read(note), removeNote ?? 0)
+            request.externalID = externalID
             return try await session.client.customers.change(request, options: session.call)
         }
     }

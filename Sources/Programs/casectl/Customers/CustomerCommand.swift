@@ -41,14 +41,19 @@ struct CustomerCommand: AsyncParsableCommand {
         )
 
         @OptionGroup var target: Target
+        @Flag(name: .customLong("external-id"), help: "The argument is their ID in another system.")
+        var isExternalID = false
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            var page = try await session.client.customers.get(target.customer)
+            var page = try await session.client.customers.get(
+                isExternalID ? "" : target.customer,
+                externalID: isExternalID ? target.customer : ""
+            )
             var cases = page.cases
             while !page.nextPageToken.isEmpty {
                 page = try await session.client.customers.get(
-                    target.customer,
+                    page.customer.id,
                     pageToken: page.nextPageToken
                 )
                 cases += page.cases
@@ -75,13 +80,22 @@ struct CustomerCommand: AsyncParsableCommand {
         )
 
         @Option(help: "The maximum number of customers. 0 lists all.") var limit: UInt = 50
+        @Option(help: "Only the profiles changed since this time, the oldest change first.")
+        var updatedSince: String?
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
             let most = limit == 0 ? Int.max : Int(clamping: limit)
-            var (found, token) = ([ListedCustomer](), "")
+            var request = ListCustomersRequest()
+            if let since = updatedSince {
+                request.updatedSinceMs = try Times.instant(since, now: Times.now, isPast: true)
+            }
+            var (found, token) = ([Customer](), "")
             repeat {
-                let page = try await session.client.customers.list(pageToken: token)
+                let page = try await session.client.customers.list(
+                    updatedSince: request.updatedSince,
+                    pageToken: token
+                )
                 found += page.customers
                 token = page.nextPageToken
             } while !token.isEmpty && found.count < most
@@ -169,6 +183,7 @@ extension Customer {
         var lines = FieldLines()
         lines.add("id", id)
         lines.add("version", version == 0 ? "no profile yet" : "\(version)")
+        lines.add("external id", externalID)
         lines.add("name", name)
         lines.add("company", company)
         lines.add("language", language)

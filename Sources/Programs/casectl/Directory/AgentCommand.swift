@@ -12,6 +12,7 @@ struct AgentCommand: AsyncParsableCommand {
               casectl agent set anna --email anna@example.com --admin
               casectl agent invite anna
               casectl agent add triage-bot --role ai-agent --queue default
+              casectl agent add crm --role integration --display-name CRM
               casectl agent presence available
               casectl agent relieve anna "ill today"
               casectl token issue anna
@@ -72,8 +73,8 @@ private struct AgentOptions: EntryOptions {
 
     @Option(
         help: """
-            agent (default), supervisor, reviewer, ai-agent, admin or intake. A change of role \
-            revokes their tokens.
+            agent (default), supervisor, reviewer, ai-agent, integration, admin or intake. A change \
+            of role revokes their tokens.
             """,
         transform: Role.parse
     )
@@ -82,7 +83,7 @@ private struct AgentOptions: EntryOptions {
     @Option(
         help: """
             A team that the person belongs to. Repeatable. Default for a new agent or supervisor: \
-            the queues' team, if there is only one.
+            the queues' team, if there is only one. An integration without a team reaches all.
             """
     )
     var team: [String] = []

@@ -10,6 +10,7 @@ struct TokenCommand: AsyncParsableCommand {
             EXAMPLES
               casectl token issue anna --to anna.token
               casectl token issue eva --lifetime 30d -o json
+              casectl agent add crm --role integration && casectl token issue crm
               casectl token issue eva --once      # one sign-in at the desk
 
             A browser that signs in gets a session, which "token list" shows as well. It ends \

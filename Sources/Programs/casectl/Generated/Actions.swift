@@ -54,7 +54,7 @@ extension CommentVerb: TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "comment",
         abstract: "Reply to the customer.",
-        discussion: "If no person has accepted the case, you become its owner, even above your case limit. A reply sets the case to pending, unless the queue or the reply says to keep it open. The email also goes to everyone on the customer's Cc list.\n\nEXAMPLES\n  casectl case comment ID \"We are looking into it\"\n  casectl case comment ID Done --cc caretaker@example.net\n  casectl case comment ID \"I will check and get back to you\" --keep-open\n  casectl case comment ID - < answer.txt"
+        discussion: "If no person has accepted the case, you become its owner, even above your case limit. A reply sets the case to pending, unless the queue or the reply says to keep it open. The email also goes to everyone on the customer's Cc list. An integration's reply leaves in the company's name, changes neither status nor assignee, and is no first response.\n\nEXAMPLES\n  casectl case comment ID \"We are looking into it\"\n  casectl case comment ID Done --cc caretaker@example.net\n  casectl case comment ID \"I will check and get back to you\" --keep-open\n  casectl case comment ID - < answer.txt"
     )
     static let textHelp = "The text."
     static let isTextRequired = true

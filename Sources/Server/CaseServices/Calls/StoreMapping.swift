@@ -32,6 +32,7 @@ extension CaseEntry {
                 hasRaw: entry.hasRaw
             )
         )
+        via = entry.via?.rawValue ?? ""
         if let markdown = entry.markdown, markdown.hasMarkup {
             html = markdown.html(topHeading: 3, opensNewTab: true)
             plainText = markdown.plainText()

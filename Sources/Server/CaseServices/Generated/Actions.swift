@@ -9,7 +9,7 @@ extension ExecuteRequest {
     package func caseAction(directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         switch action {
         case nil: throw RequestError("action", "is required, or is not known here")
-        case .comment(let body): try .comment(directory.resolve(Check.required(body.text, "comment.text"), "comment.text"))
+        case .comment(let body): try body.action(directory)
         case .scheduleReply(let body): try body.action(directory)
         case .sendScheduledReply(let body): .sendScheduledReply(entry: body.entry)
         case .cancelScheduledReply(let body): .cancelScheduledReply(entry: body.entry, discard: body.discard)

@@ -47,6 +47,7 @@ extension Case {
         self.visitor = value.visitor
         if let item = value.chat { self.chat = .init(item) }
         for item in value.mentions { self.mentions.append(.init(item)) }
+        self.externalID = value.externalID
     }
 }
 

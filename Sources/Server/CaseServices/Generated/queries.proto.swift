@@ -44,6 +44,7 @@ enum ShardQuestion {
         131: ReadProfile.self,
         132: FindProfiles.self,
         226: ListProfiles.self,
+        440: ListUpdatedProfiles.self,
         227: ReadNewestCases.self,
         127: SearchTexts.self,
         125: SearchParts.self,
@@ -90,6 +91,7 @@ extension ReadCustomer { static let fieldNumber: UInt64 = 130 }
 extension ReadProfile { static let fieldNumber: UInt64 = 131 }
 extension FindProfiles { static let fieldNumber: UInt64 = 132 }
 extension ListProfiles { static let fieldNumber: UInt64 = 226 }
+extension ListUpdatedProfiles { static let fieldNumber: UInt64 = 440 }
 extension ReadNewestCases { static let fieldNumber: UInt64 = 227 }
 extension SearchTexts { static let fieldNumber: UInt64 = 127 }
 extension SearchParts { static let fieldNumber: UInt64 = 125 }
@@ -554,6 +556,36 @@ package struct ListProfiles: Hashable, Sendable, ProtoMessage {
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.below = try reader.plain(1)
         self.limit = try reader.plain(2)
+    }
+}
+
+/// Lists a shard's profiles by their last change and then their ID. The results have no notes.
+package struct ListUpdatedProfiles: Hashable, Sendable, ProtoMessage {
+    /// Only profiles after this time and ID are listed.
+    package var afterTime: Int64
+    package var afterID: Int64
+    package var limit: Int
+
+    package init(
+        afterTime: Int64 = 0,
+        afterID: Int64 = 0,
+        limit: Int
+    ) {
+        self.afterTime = afterTime
+        self.afterID = afterID
+        self.limit = limit
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.limit)
+        writer.plain(2, self.afterID)
+        writer.plain(1, self.afterTime)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.afterTime = try reader.plain(1)
+        self.afterID = try reader.plain(2)
+        self.limit = try reader.plain(3)
     }
 }
 
@@ -1792,32 +1824,63 @@ package struct ForwardedMessage: Hashable, Sendable, ProtoMessage {
 }
 
 /// Reads a chunk of a file that is attached to a history entry.
-package struct GetFile: Hashable, Sendable, ProtoMessage {
-    package var caller: Actor
-    package var id: CaseID
-    package var request: GetFileRequest
+package struct GetFile: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var caller: Actor
+        internal var id: CaseID
+        internal var request: GetFileRequest
+
+        internal init(
+            caller: Actor,
+            id: CaseID,
+            request: GetFileRequest
+        ) {
+            self.caller = caller
+            self.id = id
+            self.request = request
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(3, self.request)
+            writer.plain(2, self.id)
+            writer.plain(1, self.caller)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.caller = try reader.plain(1)
+            self.id = try reader.plain(2)
+            self.request = try reader.plain(3)
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var caller: Actor {
+        get { box.value.caller }
+        _modify { Box.makeUnique(&box); yield &box.value.caller }
+    }
+    package var id: CaseID {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
+    package var request: GetFileRequest {
+        get { box.value.request }
+        _modify { Box.makeUnique(&box); yield &box.value.request }
+    }
 
     package init(
         caller: Actor,
         id: CaseID,
         request: GetFileRequest
     ) {
-        self.caller = caller
-        self.id = id
-        self.request = request
+        box = Box(Fields(caller: caller, id: id, request: request))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(3, self.request)
-        writer.plain(2, self.id)
-        writer.plain(1, self.caller)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caller = try reader.plain(1)
-        self.id = try reader.plain(2)
-        self.request = try reader.plain(3)
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// Requests the keys that a node uses to encrypt mailbox credentials. The node responds without

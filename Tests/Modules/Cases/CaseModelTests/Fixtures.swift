@@ -36,6 +36,7 @@ enum Fixture {
         case otherQueueAI
         case reviewer = "REV"
         case admin
+        case integration = "I"
 
         static let staff: [Who] = [
             .agent, .owner, .ownerSupervisor, .supervisor, .ai, .ownerAI, .otherAI,
@@ -78,6 +79,7 @@ enum Fixture {
             case .otherQueueAI: machine("ai-3", [Fixture.otherQueue.id])
             case .reviewer: make("rita", .reviewer, teams)
             case .admin: make("root", .admin)
+            case .integration: make("crm", .integration, teams)
             }
         }
     }
@@ -149,7 +151,7 @@ enum Fixture {
 
     /// Returns the named action with all its required fields, as `who` would send it.
     static func action(_ name: ActionName, by who: Who) -> CaseAction {
-        let byStaff = Who.staff.contains(who)
+        let byStaff = who.actor.role.speaksForCompany
         switch name {
         case .create, .createAsOwner:
             return .create(newCase(asOwner: name == .createAsOwner))

@@ -158,8 +158,9 @@ import Testing
         } catch { return error.field }
     }
 
-    @Test func onlyDefinedFieldsAreChecked() throws {
-        let free = NamedValue("crm", " anything ")
+    @Test func aFieldNeedsADefinitionAndAValueThatFitsIt() throws {
+        #expect(field { $0.fields = [NamedValue("crm", "7")] } == "fields.crm")
+        let free = NamedValue("n", "anything")
         let found = try new { $0.fields = [free, NamedValue("plan", "pro")] }
         #expect(found.fields == [free, NamedValue("plan", "Pro")])
         #expect(field { $0.fields = [free, NamedValue("due", "soon")] } == "fields.due")

@@ -15,7 +15,9 @@ struct TestDirectory: DirectoryLookup {
     }
 
     func customField(named name: String) -> CustomField? {
-        let kinds: [String: FieldKind] = ["amount": .number, "due": .date, "plan": .choice]
+        let kinds: [String: FieldKind] = [
+            "n": .text, "amount": .number, "due": .date, "plan": .choice,
+        ]
         return kinds[name].map { kind in
             .with { ($0.name, $0.kind, $0.choices) = (name, kind, ["Basic", "Pro"]) }
         }

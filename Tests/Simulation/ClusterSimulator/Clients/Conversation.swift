@@ -49,6 +49,8 @@ enum Conversation {
         queues: [queue.id]
     )
 
+    private static let integration = Actor(id: PrincipalID("crm"), role: .integration)
+
     /// Returns a command that creates a case.
     static func creation(words: String, _ world: World) -> CaseCommand {
         let new = NewCase(
@@ -63,7 +65,7 @@ enum Conversation {
             queue: queue,
             priority: world.chance(20) ? .urgent : .normal
         )
-        return make(requester, nil, .create(new), world)
+        return make(new.priority == .urgent ? integration : requester, nil, .create(new), world)
     }
 
     /// Returns a random command for an existing case.
@@ -72,7 +74,16 @@ enum Conversation {
         let action: CaseAction
         var actor = world.chance(60) ? supervisor : agent
         switch world.draw(0...99) {
-        case 0..<18:
+        case 0..<4:
+            var message = CaseMessage(text: words)
+            message.isFromCustomer = true
+            (actor, action) = (integration, .comment(message))
+        case 4..<5: (actor, action) = (integration, .comment(CaseMessage(text: words)))
+        case 5..<6:
+            var update = FieldUpdate()
+            update.externalID = words
+            (actor, action) = (integration, .update(update))
+        case 6..<18:
             actor = requester
             action = .comment(CaseMessage(text: words))
         case 18..<26: action = .comment(CaseMessage(text: words))

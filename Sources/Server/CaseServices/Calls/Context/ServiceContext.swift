@@ -156,7 +156,7 @@ package final class ServiceContext: Sendable {
             mail: version.state.mailFacts,
             clusterVersion: version.state.clusterVersion
         )
-        if let target, actor.role.isStaff {
+        if let target, actor.role.speaksForCompany {
             command.chat = ChatFacts(
                 emailDelay: version.state.settings.chatEmailDelay,
                 hasLeft: hints.hasLeft(target)

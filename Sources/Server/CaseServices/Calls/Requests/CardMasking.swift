@@ -48,7 +48,9 @@ extension ServiceContext {
     func masked(_ request: ExecuteRequest, by actor: Actor) throws(WireError) -> ExecuteRequest {
         switch request.action {
         case .redact?: return request
-        case .comment?, .scheduleReply?, .requestInfo?, .forward?, .draft?:
+        case .comment(let reply)?:
+            if actor.role.speaksForCompany, !reply.fromCustomer { return request }
+        case .scheduleReply?, .requestInfo?, .forward?, .draft?:
             if actor.role.isStaff { return request }
         default: break
         }

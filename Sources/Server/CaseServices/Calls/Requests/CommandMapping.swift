@@ -34,7 +34,7 @@ extension CreateRequest {
         for (position, link) in self.links.enumerated() {
             links.append(try link.model("links[\(position)]"))
         }
-        return NewCase(
+        var new = NewCase(
             title: title,
             requester: try requesterModel(by: actor, directory: directory),
             channel: channel ?? .api,
@@ -48,6 +48,8 @@ extension CreateRequest {
             asOwner: asOwner,
             sendsMessage: send
         )
+        new.externalID = externalID
+        return new
     }
 
     /// Throws if a requester has set a field that only staff may set.
@@ -57,6 +59,7 @@ extension CreateRequest {
             ("tags", !tags.isEmpty), ("fields", !fields.isEmpty), ("links", !links.isEmpty),
             ("channel", channel != nil && channel != .webForm),
             ("channel_info", !channelInfo.isEmpty), ("send", send),
+            ("external_id", !externalID.isEmpty),
         ]
         if let first = given.first(where: \.isGiven) {
             throw RequestError(first.field, "can be set only by staff")
@@ -135,8 +138,6 @@ extension CreateRequest {
 // Each `resolve` converts a request field to the type that the case action needs, such as a queue
 // name to `QueueFacts`. Generated/Actions.swift calls them.
 extension DirectoryLookup {
-    func resolve(_ text: String, _ field: String) -> CaseMessage { CaseMessage(text: text) }
-
     func resolve(_ name: String, _ field: String) throws(RequestError) -> AgentFacts {
         guard let facts = agentFacts(named: name) else {
             throw RequestError(field, "there is no agent of this name")
@@ -178,6 +179,14 @@ extension TakeAction {
     /// of the action, but is passed in `CaseCommand.assignment`.
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         .assignToMe
+    }
+}
+
+extension ReplyAction {
+    func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
+        var message = CaseMessage(text: try Check.required(text, "comment.text"))
+        message.isFromCustomer = fromCustomer
+        return .comment(message)
     }
 }
 
@@ -236,7 +245,7 @@ extension Survey {
 
 extension UpdateAction {
     func action(_ directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
-        let update = FieldUpdate(
+        var update = FieldUpdate(
             title: title,
             requesterName: requesterName,
             requesterAddress: try requesterAddress?.emailAddress("update.requester_address"),
@@ -244,6 +253,7 @@ extension UpdateAction {
             priority: priority,
             fields: try fields.checked("update.fields", against: directory)
         )
+        update.externalID = externalID
         return .update(update)
     }
 }
@@ -280,7 +290,11 @@ extension [NamedValue] {
     ) throws(RequestError) -> [NamedValue] {
         var pairs = try checked(field)
         for (position, pair) in enumerated() {
-            guard let definition = directory.customField(named: pair.name) else { continue }
+            guard let definition = directory.customField(named: pair.name) else {
+                // An empty value clears what a removed definition has left on a case.
+                if pair.value.isEmpty { continue }
+                throw RequestError("\(field).\(pair.name)", "there is no custom field of this name")
+            }
             guard let value = definition.value(from: pair.value) else {
                 let taken =
                     switch definition.kind {

@@ -75,6 +75,13 @@ extension CaseEntry {
         for index in attachments.indices where !attachments[index].url.isEmpty {
             attachments[index].url = context.siteURL + attachments[index].url
         }
+        if reader == .requester {
+            via = ""
+            if author.type == .integration { author.id = "" }
+        } else if !via.isEmpty {
+            let title = state.principal(PrincipalID(via))?.title ?? ""
+            viaName = title.isEmpty ? via : title
+        }
         guard !author.isExternal, let user = state.principal(PrincipalID(author.id)),
             user.role != .requester
         else { return }

@@ -7,7 +7,8 @@ extension CaseAction {
     /// Refuses a message of staff's that shows an image without having its file. The reader would
     /// otherwise get a gap where the author saw a picture.
     func requireImages(among files: [Attachment], by actor: Actor) throws(WireError) {
-        guard actor.role.isStaff else { return }
+        guard actor.role.speaksForCompany, !isFromCustomer else { return }
+        if actor.role == .integration, case .create = self { return }
         for (field, text) in messages where text.contains(Markdown.imageScheme) {
             guard let name = Markdown(message: text, images: files.imageNames).missingImage
             else { continue }

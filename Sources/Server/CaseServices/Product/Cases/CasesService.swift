@@ -46,11 +46,32 @@ struct CasesService: Sendable {
             try context.follow(shard, reply.context)
             let files = try context.files(request.files, of: actor, in: shard)
             try CaseAction.create(new).requireImages(among: files, by: actor)
+            guard actor.role != .integration else {
+                try context.requireReach(of: actor, to: new.queue, isChosen: !request.queue.isEmpty)
+                return relay(new, request.chosenValues(by: actor), files, by: actor, scope, reply)
+            }
             context.runTriggers(on: new, keeping: request.chosenValues(by: actor)) { new, _ in
                 var command = context.command(actor, target: nil, action: .create(new))
                 (command.copies, command.files) = (copies, files)
                 create(command, for: new.requester, scope, shard, reply)
             }
+        }
+    }
+
+    /// Creates the case whose first message an integration hands in for the customer.
+    private func relay(
+        _ new: NewCase,
+        _ chosen: ChosenValues,
+        _ files: [Attachment],
+        by actor: Actor,
+        _ scope: IdempotencyScope,
+        _ reply: MessageReply<Receipt>
+    ) {
+        Task {
+            let received = await context.receive(new, keeping: chosen, scope)
+            var command = context.command(actor, target: nil, action: .create(received))
+            command.files = files
+            create(command, for: new.requester, scope, context.shard(of: scope), reply)
         }
     }
 
@@ -118,6 +139,9 @@ struct CasesService: Sendable {
                 return RedactionService(cases: self).redact(redact.words, command, scope, reply)
             }
             command.copies = try copies(to: request.copyTo, bcc: request.bcc)
+            guard !action.isFromCustomer || request.copyTo.isEmpty else {
+                throw WireError.invalid("copy_to", "needs a message that is sent")
+            }
             command.copies.removed = request.without
             if actor.role.isStaff {
                 command.articles = request.articles.map(context.titled)
@@ -219,7 +243,7 @@ struct CasesService: Sendable {
             }
         }
         if let merger = CaseMerger(command, scope) { return context.run(merger, reply: answer) }
-        if case .update(let update) = command.action, command.actor.role.isPerson,
+        if case .update(let update) = command.action, command.actor.role.keepsProfiles,
             update.requesterAddress != nil || update.requesterPhone != nil, let id = command.target
         {
             return propose(command, scope, shard, reply) { [context] in
@@ -240,7 +264,8 @@ struct CasesService: Sendable {
             }
         }
         assignments.propose(command, scope: scope, to: shard) { result in
-            guard case .failure(let error) = result, command.actor.role == .requester,
+            guard case .failure(let error) = result,
+                command.actor.role == .requester || command.action.isFromCustomer,
                 error.detail.kind == ErrorKind.wrongStatus.rawValue
             else { return answer(result) }
             context.passOn(command, scope, refused: error, reply: answer)
@@ -326,7 +351,7 @@ struct CasesService: Sendable {
                 let query = Query(caller: actor, id: id, request: request)
                 context.query(query, of: shard, consistency, for: reply.context) { result in
                     if case .failure(let error) = result, error.code == WireError.Code.notFound,
-                        actor.role.isStaff, context.system.machine.state.restoration != nil
+                        actor.role.speaksForCompany, context.system.machine.state.restoration != nil
                     {
                         return readSuccessor(of: id, request, reply, or: error, handler(Query.self))
                     }

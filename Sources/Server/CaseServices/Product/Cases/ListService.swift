@@ -201,7 +201,7 @@ extension ListRequest {
     /// a search by text or customer.
     fileprivate var isOfWork: Bool {
         let isNarrowed = !queue.isEmpty || !team.isEmpty || !owner.isEmpty
-        return words.isEmpty && requester.isEmpty
+        return words.isEmpty && requester.isEmpty && externalID.isEmpty
             && (isNarrowed || order == .queue || order == .due || order == .work)
     }
 }
@@ -338,6 +338,12 @@ extension ServiceContext {
         }
         guard request.words.isEmpty || actor.role != .requester else {
             throw RequestError("words", "is for staff")
+        }
+        if !request.externalID.isEmpty {
+            guard actor.role != .requester else {
+                throw RequestError("external_id", "is for staff")
+            }
+            query.externalID = request.externalID
         }
         guard !request.tag.isEmpty else { return }
         guard actor.role != .requester else { throw RequestError("tag", "is for staff") }

@@ -149,7 +149,7 @@ extension ServiceContext {
         }
     }
 
-    /// Replies with the result of `passOn`, or with the case's refusal if no target takes the comment.
+    /// Replies with the result of `passOn` or of `followUp`, or else with the case's refusal.
     func passOn(
         _ command: CaseCommand,
         _ scope: IdempotencyScope,
@@ -157,7 +157,8 @@ extension ServiceContext {
         reply: @escaping ReceiptReply
     ) {
         detached(reply) { [self] in
-            guard let receipt = try await passOn(command, scope) else { throw refusal }
+            if let receipt = try await passOn(command, scope) { return receipt }
+            guard let receipt = try await followUp(command, scope) else { throw refusal }
             return receipt
         }
     }
@@ -188,7 +189,7 @@ extension ServiceContext {
         }
     }
 
-    private func copy(
+    func copy(
         _ files: [Attachment],
         from home: GroupRoute<ShardMachine>,
         to shard: GroupRoute<ShardMachine>

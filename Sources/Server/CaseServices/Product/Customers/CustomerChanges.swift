@@ -17,6 +17,7 @@ extension CustomerService {
             addNote: request.addNote,
             removeNote: request.removeNote
         )
+        change.externalID = request.externalID
         try Result { () throws(CaseRefusal) in try change.check() }.refusalAsError.get()
         return try await once(request, CustomersMethods.change.path, by: actor) {
             let known = try await customer(request.customer, "customer", by: actor)
@@ -33,6 +34,7 @@ extension CustomerService {
             for identity in change.addIdentities where !known.identities.contains(identity) {
                 try await requireFree(identity, for: known)
             }
+            try await requireFree(externalID: request.externalID ?? "", for: known)
             var command = command(.change(change), on: known, by: actor)
             command.expectedVersion = request.expectedVersion
             return command
@@ -62,15 +64,45 @@ extension CustomerService {
         _ request: UndoCustomerMergeRequest,
         by actor: Actor
     ) async throws -> CustomerReceipt {
-        try await once(request, CustomersMethods.undoMerge.path, by: actor) {
+        let receipt = try await once(request, CustomersMethods.undoMerge.path, by: actor) {
             let known = try await customer(request.customer, "customer", by: actor)
             return command(.undoMerge(request.number), on: known, by: actor)
+        }
+        try await announceSeparated(from: receipt, by: actor)
+        return receipt
+    }
+
+    /// Counts it as a change of a merged profile that it stands alone again. A sync, which has dropped
+    /// that profile, would otherwise never get it back.
+    private func announceSeparated(from receipt: CustomerReceipt, by actor: Actor) async throws {
+        guard let id = KnownCustomer.profileID(in: receipt.id), let shard = context.shard(of: id),
+            let kept = try await context.query(ReadProfile(id: id), of: shard),
+            let undoneAt = kept.history.last?.at
+        else { return }
+        let freed = kept.history.filter { $0.at == undoneAt && $0.to.isEmpty }
+        for profile in try await context.profiles(of: freed.map { PrincipalID($0.from) })
+        where profile.id > id {
+            // The key makes a repeated call finish this step, but not take it twice.
+            let scope = IdempotencyScope(
+                principal: actor.id,
+                method: "\(CustomersMethods.undoMerge.path)/Separated",
+                key: "\(id) \(receipt.version) \(profile.id)",
+                requestHash: .zero
+            )
+            let command = ProfileCommand(
+                id: profile.id,
+                identity: profile.identities[0],
+                by: actor.id,
+                action: .reappear
+            )
+            // A refusal means that the profile has been erased since.
+            _ = try await propose(command, scope)
         }
     }
 
     /// True if creating this case also writes its customer's profile.
     func writesProfile(_ requester: Requester, by actor: Actor) -> Bool {
-        actor.role.isPerson && !requester.name.isEmpty
+        actor.role.keepsProfiles && !requester.name.isEmpty
             && !requester.address.isEmpty && !requester.phone.isEmpty
             && !requester.principal.isNameOnly
     }
@@ -188,6 +220,20 @@ extension CustomerService {
         )
     }
 
+    /// Throws if another customer's profile has the external ID.
+    private func requireFree(externalID: String, for known: KnownCustomer) async throws {
+        guard !externalID.isEmpty, externalID != known.profile?.details.externalID else { return }
+        for holder in try await context.holders(ofExternalID: externalID)
+        where !holder.isMerged && !known.requesters.contains(holder.identity) {
+            throw WireError(
+                code: WireError.Code.alreadyExists,
+                kind: .otherCustomer,
+                field: "external_id",
+                message: "external_id: belongs to the customer \(KnownCustomer.id(of: holder.id))"
+            )
+        }
+    }
+
     private func command(
         _ action: ProfileAction,
         on known: KnownCustomer,
@@ -209,7 +255,7 @@ extension CustomerService {
         by actor: Actor,
         _ decide: () async throws -> ProfileCommand
     ) async throws -> CustomerReceipt {
-        try requirePerson(actor)
+        try requireKeeper(actor)
         let scope = try context.scope(actor, method, request)
         switch try await result(scope, decide) {
         case .success(let receipt):

@@ -20,7 +20,7 @@ extension CustomerService {
     /// A customer with their position, by which the list descends.
     private struct Row {
         let position: Int64
-        let listed: ListedCustomer
+        let listed: Customer
     }
 
     /// A case and a profile may have the same ID, so the last bit tells them apart.
@@ -32,18 +32,22 @@ extension CustomerService {
         _ request: ListCustomersRequest,
         by actor: Actor
     ) async throws -> ListCustomersResponse {
-        if actor.role != .reviewer { try requirePerson(actor) }
-        guard request.pageSize <= Self.foundMax else {
-            throw WireError.invalid("page_size", "must be at most \(Self.foundMax)")
-        }
-        let limit = request.pageSize == 0 ? Self.foundMax : Int(request.pageSize)
+        if actor.role != .reviewer { try requireKeeper(actor) }
+        let paging = try Paging(
+            request.updatedSinceMs == 0 ? "customers" : "profiles",
+            size: request.pageSize,
+            token: request.pageToken,
+            default: Self.foundMax,
+            max: Self.stepSize
+        )
+        let limit = paging.size
+        guard request.updatedSinceMs == 0 else { return try await updated(request, paging, actor) }
         guard request.words.allSatisfy(\.isWhitespace) else {
             let found = try await search(request.words, limit: limit, by: actor)
             return .with { $0.customers = found.map(\.listed) }
         }
-        guard let start = request.pageToken.isEmpty ? Self.top : Int64(request.pageToken),
-            (1...Self.top).contains(start)
-        else { throw WireError.invalid("page_token", "is not a token of this list") }
+        let start = try paging.numbers(1).map { Int64($0[0]) } ?? Self.top
+        guard (1...Self.top).contains(start) else { throw Paging.badToken }
         var (found, seen) = ([Row](), Set<PrincipalID>())
         var end = start
         for _ in 0..<Self.stepsMax {
@@ -61,7 +65,38 @@ extension CustomerService {
         if reached.count > limit { end = reached[limit - 1].position }
         var response = ListCustomersResponse()
         response.customers = reached.prefix(limit).map(\.listed)
-        response.nextPageToken = end > 0 ? String(end) : ""
+        response.nextPageToken = end > 0 ? paging.token(afterNumbers: UInt64(end)) : ""
+        return response
+    }
+
+    /// Lists the profiles in the order of their last changes. One that was merged away is left out.
+    private func updated(
+        _ request: ListCustomersRequest,
+        _ paging: Paging,
+        _ actor: Actor
+    ) async throws -> ListCustomersResponse {
+        try requireKeeper(actor)
+        guard request.words.isEmpty else {
+            throw WireError.invalid("updated_since", "does not go with a search")
+        }
+        let after: [Int64] =
+            try paging.numbers(2)?.map { Int64($0) } ?? [request.updatedSinceMs, -1]
+        let query = ListUpdatedProfiles(
+            afterTime: after[0],
+            afterID: after[1],
+            limit: paging.size + 1
+        )
+        let all: [ProfileRecord] = try await context.queryAll(query).joined()
+            .sorted { ($0.updatedAt, $0.id) < ($1.updatedAt, $1.id) }
+        let page = Array(all.prefix(paging.size))
+        let others = try await context.profiles(of: page.flatMap(\.identities))
+        let identities = page.compactMap { $0.ownIdentities(among: others).first }
+        var response = ListCustomersResponse()
+        response.customers = try await rows(of: identities, by: actor).map(\.listed)
+        if all.count > page.count, let last = page.last {
+            let time = UInt64(clamping: last.updatedAt.rawValue)
+            response.nextPageToken = paging.token(afterNumbers: time, last.id.rawValue)
+        }
         return response
     }
 
@@ -76,7 +111,7 @@ extension CustomerService {
         let pages = try await context.queryAll(ListCases(query))
         let cases = ListService.merge(pages, query.sort, limit: query.limit)
         var profiles: [ProfileRecord] = []
-        if actor.role.isPerson {
+        if actor.role.keepsProfiles {
             let query = ListProfiles(below: (start + 1) / 2, limit: Self.stepSize)
             profiles = try await context.queryAll(query).joined().sorted { $0.id > $1.id }
         }
@@ -135,15 +170,14 @@ extension CustomerService {
             guard known.profile != nil || !name.isEmpty || !known.identities[0].isAnonymous else {
                 return nil
             }
-            var listed = ListedCustomer()
-            listed.customer = context.listed(known.profile, known.identities, latestName: name)
+            var listed = context.listed(known.profile, known.identities, latestName: name)
             listed.caseCount = shards.map { $0[index].count }.reduce(0, +)
             listed.lastContactAtMs = newest.map(\.at.rawValue).max() ?? 0
             listed.isUnverified = known.profile == nil && newest.allSatisfy(\.isUnverified)
             if let id = newest.map(\.id).max() {
                 return Row(position: Self.position(id, isCase: true), listed: listed)
             }
-            guard let profile = known.profile, actor.role.isPerson else { return nil }
+            guard let profile = known.profile, actor.role.keepsProfiles else { return nil }
             return Row(position: Self.position(profile.id, isCase: false), listed: listed)
         }
     }

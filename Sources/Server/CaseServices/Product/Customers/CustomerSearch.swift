@@ -16,7 +16,7 @@ extension CustomerService {
         _ request: FindCustomersRequest,
         by actor: Actor
     ) async throws -> FindCustomersResponse {
-        try requirePerson(actor)
+        try requireKeeper(actor)
         let paging = try Paging(
             "customer search",
             size: request.pageSize,
@@ -103,7 +103,7 @@ extension CustomerService {
 extension ServiceContext {
     /// Returns up to `limit` customers whose profile matches the text, without their notes. The
     /// holder of an address or number comes first, and with `inNotes` those whose notes have the
-    /// words come last. Only agents and supervisors find any.
+    /// words come last. A reviewer finds none.
     func findProfiles(
         _ text: String,
         for actor: Actor,
@@ -142,7 +142,7 @@ extension ServiceContext {
         limit: Int,
         inNotes: Bool
     ) async throws -> [(profile: ProfileRecord, identities: [PrincipalID])] {
-        guard actor.role.isPerson, limit > 0,
+        guard actor.role.keepsProfiles, limit > 0,
             text.utf8.count <= RequestLimits.wordsBytesMax
         else { return [] }
         async let holders = profiles(of: identity(typed: text).map { [$0] } ?? [])

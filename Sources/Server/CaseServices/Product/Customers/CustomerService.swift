@@ -8,7 +8,7 @@ import RPCServer
 
 /// Implements `casecluster.v1.Customers`. This file has the read of one customer.
 ///
-/// Agents and supervisors read and change every profile. A profile widens no access to cases: each
+/// Agents, supervisors and integrations read and change every profile. A profile widens no access to cases: each
 /// case is checked by `CaseMachine.maySee`, and an `Actor` never gets a profile's identities.
 struct CustomerService: Sendable {
     static let name = "casecluster.v1.Customers"
@@ -25,9 +25,9 @@ struct CustomerService: Sendable {
         context.serve(&router, CustomersMethods.erase) { try await erase($0, by: $1) }
     }
 
-    func requirePerson(_ actor: Actor) throws(WireError) {
-        guard actor.role.isPerson else {
-            throw .forbidden(actor.role, needs: "an agent or a supervisor")
+    func requireKeeper(_ actor: Actor) throws(WireError) {
+        guard actor.role.keepsProfiles else {
+            throw .forbidden(actor.role, needs: "an agent, a supervisor or an integration")
         }
     }
 
@@ -35,14 +35,53 @@ struct CustomerService: Sendable {
         _ request: GetCustomerRequest,
         by actor: Actor
     ) async throws -> CustomerResponse {
-        if actor.role != .reviewer { try requirePerson(actor) }
+        if actor.role != .reviewer { try requireKeeper(actor) }
         guard !request.withDeleted || actor.role == .supervisor else {
             throw WireError.forbidden(actor.role, needs: "a supervisor")
         }
-        let identity = try await context.identity(named: request.customer, "customer", by: actor)
+        let identity = try await namedIdentity(in: request, by: actor)
         let response = try await page(of: identity, request, by: actor)
-        guard actor.role.isPerson || response.caseCount > 0 else { throw WireError.noCustomer() }
+        guard try await isKnown(identity, response, to: actor) else {
+            throw WireError.noCustomer(request.externalID.isEmpty ? "customer" : "external_id")
+        }
         return response
+    }
+
+    private func namedIdentity(
+        in request: GetCustomerRequest,
+        by actor: Actor
+    ) async throws -> PrincipalID {
+        guard !request.externalID.isEmpty else {
+            return try await context.identity(named: request.customer, "customer", by: actor)
+        }
+        guard request.customer.isEmpty else {
+            throw WireError.invalid("external_id", "does not go with customer")
+        }
+        let holders = try await context.holders(ofExternalID: request.externalID)
+        guard let holder = holders.first(where: { !$0.isMerged }) ?? holders.first else {
+            throw WireError.noCustomer("external_id")
+        }
+        return holder.identity
+    }
+
+    /// Whether the caller can tell this customer from somebody who has never been in touch.
+    private func isKnown(
+        _ identity: PrincipalID,
+        _ response: CustomerResponse,
+        to actor: Actor
+    ) async throws -> Bool {
+        guard response.caseCount == 0 else { return true }
+        guard actor.role.keepsProfiles else { return false }
+        if response.customer.version > 0 || response.otherTeamsCaseCount > 0 { return true }
+        let requesters = context.requesters(of: [identity])
+        let directory = context.directory
+        if requesters.contains(where: { directory.hasRequester(named: $0.rawValue) }) {
+            return true
+        }
+        // Supervisors export and erase a customer whose cases are all in the trash.
+        var trash = CaseQuery(scope: actor)
+        (trash.statuses, trash.requesters) = ([.deleted], requesters)
+        return try await count(trash) > 0
     }
 
     /// Reads a customer and one page of their cases. The request's `customer` is not read.
@@ -114,6 +153,8 @@ extension Customer {
         (version, company, language) = (
             profile.version, profile.details.company, profile.details.language
         )
+        externalID = profile.details.externalID
+        (createdAtMs, updatedAtMs) = (profile.id.madeAt.rawValue, profile.updatedAt.rawValue)
         func title(_ id: PrincipalID) -> String { state.principal(id)?.title ?? id.rawValue }
         notes = profile.notes.map { note in
             .with {

@@ -89,6 +89,29 @@ extension ServiceContext {
         identities.isEmpty ? [] : try await read(requesters(of: identities), nil).profiles
     }
 
+    /// A profile that has an external ID.
+    struct ExternalIDHolder {
+        let id: CaseID
+        /// Leads to the profile, or to the one that took it in.
+        let identity: PrincipalID
+        let isMerged: Bool
+    }
+
+    /// Returns the profiles with this external ID, oldest first. A merge leaves more than one, and so
+    /// may two simultaneous changes.
+    func holders(ofExternalID id: String) async throws -> [ExternalIDHolder] {
+        let found = try await read([PrincipalID.external(id)], nil).profiles
+        let others = try await profiles(of: found.flatMap(\.identities))
+        return found.map { profile in
+            let own = profile.ownIdentities(among: others).first
+            return ExternalIDHolder(
+                id: profile.id,
+                identity: own ?? profile.identities[0],
+                isMerged: own == nil
+            )
+        }
+    }
+
     private func read(
         _ identities: [PrincipalID],
         _ cases: CaseQuery?

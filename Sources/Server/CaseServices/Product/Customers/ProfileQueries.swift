@@ -34,6 +34,12 @@ extension ListProfiles: ShardQuery {
     }
 }
 
+extension ListUpdatedProfiles: ShardQuery {
+    func read(_ shard: ShardReader) throws -> [ProfileRecord] {
+        try shard.profiles(updatedAfter: afterTime, id: afterID, limit: limit).map(\.withoutNotes)
+    }
+}
+
 extension ReadNewestCases: ShardQuery {
     func read(_ shard: ShardReader) throws -> [Cases] {
         try queries.map { query in
@@ -67,6 +73,8 @@ extension ReadNewestCases.Contact {
 extension ProfileRecord {
     /// The profile as a list of search results needs it.
     var withoutNotes: ProfileRecord {
-        ProfileRecord(id: id, version: version, details: details, identities: identities)
+        var short = self
+        (short.notes, short.merges, short.history) = ([], [], [])
+        return short
     }
 }

@@ -59,7 +59,7 @@ extension DirectoryService {
         let isForStaff = method.path != DirectoryMethods.listTokens.path
         context.lookUp(&router, method) { request, actor throws(WireError) in
             let isManager = context.isAdmin(actor) || actor.role == .supervisor
-            guard isManager || isForStaff && (actor.role.isStaff || actor.role == .reviewer) else {
+            guard isManager || isForStaff && actor.role.readsCases else {
                 throw WireError.forbidden(actor.role, needs: "an admin or a supervisor")
             }
             let page = try Page(after: request.after, size: request.pageSize)

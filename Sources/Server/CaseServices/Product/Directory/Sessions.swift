@@ -13,6 +13,9 @@ extension DirectoryService {
     @Sendable
     func signIn(_ request: SignInRequest, _ reply: MessageReply<SignInResponse>) {
         context.answering(reply) { actor throws(WireError) in
+            guard actor.role != .integration else {
+                throw .forbidden(actor.role, needs: "a person's token: an integration has no desk")
+            }
             let header = reply.context.metadata["authorization"] ?? ""
             let now = context.clock.now()
             let state = context.system.machine.version.state

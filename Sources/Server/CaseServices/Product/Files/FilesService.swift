@@ -37,11 +37,11 @@ struct FilesService: Sendable {
         _ actor: Actor
     ) async throws -> UploadResponse {
         let context = cases.context
-        guard actor.role.isStaff || actor.role == .requester else {
+        guard actor.role.speaksForCompany || actor.role == .requester else {
             throw WireError.forbidden(actor.role, needs: "a requester's or staff's token")
         }
         let shard = try await shard(for: request, actor)
-        let (isCustomer, holder) = (!actor.role.isStaff, actor.payer.name)
+        let (isCustomer, holder) = (actor.role == .requester, actor.payer.name)
         if isCustomer, context.isShortOfSpace {
             throw WireError.attachmentCapacityExceeded(
                 "no files can be accepted just now: try again later"

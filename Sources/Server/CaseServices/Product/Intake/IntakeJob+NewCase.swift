@@ -158,33 +158,21 @@ extension IntakeJob {
         return ContactURI.mail(address)
     }
 
-    /// Returns the acknowledgement's text, or an empty string if none should be sent. Counts the
-    /// acknowledgement against the per-address and the global hourly limit.
+    /// Returns the acknowledgement's text, or an empty string if none should be sent.
     private func acknowledgement(
         of new: NewCase,
         _ choice: TriggerOutcome.Acknowledgement?
     ) async -> String {
-        let state = context.system.machine.state
-        var template: String?
-        switch choice {
-        case .withheld: return ""
-        case .savedReply(let text): template = text
-        case nil:
-            guard state.rules(of: new.queue.id).acknowledges || new.offersArticles else {
-                return ""
-            }
-        }
-        // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
-        guard let uri = acknowledgedAddress,
-            (try? await context.allowsAcknowledgement(to: uri, key: key)) == true
-        else { return "" }
+        guard let uri = acknowledgedAddress else { return "" }
         // Anybody can write a stranger's address beside a name that is an advertisement. One word
         // of letters is too little for that.
         var greeting = Greeting(new.requester.name)
         if contact.origin?.proof != .proved || !contact.isOwnWord { greeting.name = "" }
-        return await context.acknowledgementText(
-            template,
-            for: new,
+        return await context.acknowledgement(
+            of: new,
+            choice,
+            to: uri,
+            key: key,
             greeting: greeting,
             language: contact.language
         )

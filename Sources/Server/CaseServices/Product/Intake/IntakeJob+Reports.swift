@@ -28,12 +28,16 @@ extension IntakeJob {
             // After a restore, the same entry number may belong to a different message.
             SentMail(messageID: outbound.mail.externalKey)?.incarnation == sent.incarnation
         else { return }
+        // An integration's reply is no answer that the customer waits for.
+        let isOwed =
+            outbound.isAnswer
+            && context.system.machine.state.principal(outbound.by)?.role != .integration
         let failure = DeliveryReport(
             entry: sent.entry,
             recipient: outbound.recipient,
             failure: "it came back: \(report.reason.prefix(Self.reasonCharactersMax))",
             isAwaited: false,
-            isAnswer: outbound.isAnswer && sent.copy == 0 && outbound.forwarded == nil
+            isAnswer: isOwed && sent.copy == 0 && outbound.forwarded == nil
         )
         var actor = intakeActor
         actor.onlyCase = id

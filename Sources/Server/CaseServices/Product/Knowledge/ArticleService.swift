@@ -53,7 +53,7 @@ struct ArticleService: Sendable {
     ) {
         router.unary(method) { request, reply in
             context.answering(reply) { actor throws(WireError) in
-                guard actor.role.isStaff || actor.role == .reviewer || context.isAdmin(actor) else {
+                guard actor.role.readsCases || context.isAdmin(actor) else {
                     throw .forbidden(actor.role, needs: "staff, or an admin")
                 }
                 context.readDirectoryStore {

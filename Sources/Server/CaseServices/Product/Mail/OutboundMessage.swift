@@ -66,7 +66,7 @@ extension ReadOutboundMessage: ShardQuery {
             copy: copy,
             writtenTo: try writtenTo(shard),
             references: keys,
-            isAnswer: found.role.isStaff || found.role == .system,
+            isAnswer: found.role.speaksForCompany || found.role == .system,
             isAutomatic: !found.role.isPerson,
             isByAI: found.role == .aiAgent,
             solves: viewer == nil ? solution?.number == entry : try shard.resolves(found, in: id),
@@ -104,7 +104,7 @@ extension ReadOutboundMessage: ShardQuery {
         _ found: HistoryEntry,
         of record: CaseRecord
     ) -> (text: String, mail: Interaction)? {
-        guard viewer != nil, found.role.isStaff,
+        guard viewer != nil, found.role.speaksForCompany,
             case .commentAdded(let message, false) = found.event
         else { return nil }
         var mail = Interaction(channel: .email, sentAt: found.at, sentTo: record.mailAddress ?? "")

@@ -9,6 +9,29 @@ extension ServiceContext {
     /// The attempts to count an acknowledgement, whose outcome a change of leader can hide.
     private static let countAttemptsMax = 3
 
+    /// Returns the text of a new case's acknowledgement to the `mailto:` address `uri`, or an empty
+    /// string if none should be sent. `choice` is the triggers'. Counts it against the hourly limits.
+    func acknowledgement(
+        of new: NewCase,
+        _ choice: TriggerOutcome.Acknowledgement?,
+        to uri: String,
+        key: String,
+        greeting: Greeting,
+        language: String?
+    ) async -> String {
+        var template: String?
+        switch choice {
+        case .withheld: return ""
+        case .savedReply(let text): template = text
+        case nil:
+            let rules = system.machine.state.rules(of: new.queue.id)
+            guard rules.acknowledges || new.offersArticles else { return "" }
+        }
+        // If the limits can't be checked, skip the acknowledgement instead of delaying the case.
+        guard (try? await allowsAcknowledgement(to: uri, key: key)) == true else { return "" }
+        return await acknowledgementText(template, for: new, greeting: greeting, language: language)
+    }
+
     /// Counts an acknowledgement to the `mailto:` address `uri`, and returns whether it is within the
     /// hourly limits for one mailbox and for the whole centre. They end a loop with an autoresponder
     /// that does not declare itself, and a flood in strangers' names. The incoming email's `key`

@@ -33,10 +33,10 @@ struct SearchService: Sendable {
 
     @Sendable
     private func search(_ request: SearchRequest, _ actor: Actor) async throws -> SearchResponse {
-        guard actor.role.isStaff || actor.role == .reviewer else {
+        guard actor.role.readsCases else {
             throw WireError.forbidden(
                 actor.role,
-                needs: "an agent's, supervisor's or reviewer's token"
+                needs: "staff's or an integration's token"
             )
         }
         guard request.pageSize <= Self.pageMax else {

@@ -96,7 +96,7 @@ extension ReadCreation: ShardQuery {
         guard let first = entries.first, case .created(var new) = first.event else { return nil }
         // A shard runs no triggers on the cases that it creates itself: for a message that is split
         // off, which has no recipient, and for an archived case whose merge staff undo.
-        let isSplit = first.role == .intake && new.channelInfo.isEmpty
+        let isSplit = first.role == .intake && first.via == nil && new.channelInfo.isEmpty
         let isUnmerged = first.role.isStaff && new.firstMessage.interaction?.attachments == []
         if isSplit && new.links.map(\.kind) == [.relatedTo] || isUnmerged { return nil }
         for case .triggered(let run) in entries.map(\.event) { new.queue.id = run.addressedTo }

@@ -176,6 +176,9 @@ final class WatchService: ShardListener {
 
     private func list(_ request: ListRequest, _ actor: Actor) throws(WireError) -> CaseQuery {
         guard !request.mentionsMe else { throw .invalid("list.mentions_me", "can't be watched") }
+        guard request.externalID.isEmpty else {
+            throw .invalid("list.external_id", "can't be watched")
+        }
         let query = try context.query(request, actor)
         guard query.isByColumns, query.updatedSince == nil, query.channel == nil,
             request.order == nil, request.words.isEmpty,

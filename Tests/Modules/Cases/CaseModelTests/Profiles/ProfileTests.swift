@@ -57,6 +57,14 @@ import Testing
         #expect(none.notes.isEmpty && none.merges.isEmpty && none.details.company.isEmpty)
     }
 
+    @Test func aChangeThatChangesNothingKeepsTheProfileAsItIs() throws {
+        var change = ProfileChange(name: "Ann B", addIdentities: [work], removeIdentities: [phone])
+        change.externalID = "c-1"
+        let first = try run(.change(change))
+        #expect(first.version == 1 && first.updatedAt.rawValue == 9)
+        #expect(try run(.change(change), on: first) == first)
+    }
+
     @Test func theHistoryHasEachChangeAndNoNotesText() throws {
         let change = ProfileChange(name: "Ann B", company: "", addNote: "secret")
         let profile = try run(.change(change), merge, .undoMerge(0))

@@ -32,7 +32,7 @@ import Testing
         let open = Fixture.record(.open)
         let seers: [Fixture.Who] = [
             .requester, .agent, .owner, .supervisor, .ownerSupervisor, .ai, .otherAI, .ownerAI,
-            .reviewer, .system, .thirdParty, .correspondent, .awaitedParty, .link,
+            .reviewer, .system, .thirdParty, .correspondent, .awaitedParty, .link, .integration,
         ]
         for who in Fixture.Who.allCases {
             #expect(CaseMachine.maySee(who.actor, open) == seers.contains(who), "\(who)")

@@ -34,7 +34,7 @@ import Translations
             Role.allCases.map(\.label)
                 == [
                     "requester", "agent", "supervisor", "reviewer", "ai-agent", "admin", "system",
-                    "intake",
+                    "intake", "integration",
                 ]
         )
         #expect(Priority.allCases.map(\.label) == ["low", "normal", "high", "urgent"])

@@ -11,6 +11,7 @@
 /// - AIO: the owner, if an AI agent.
 /// - AI2: another AI agent, when an AI agent owns the case.
 /// - REV: a reviewer of the team.
+/// - I: an integration of the team. Only `movesOfIntegration` lists it.
 /// - SYS: the system.
 /// - IN: a channel that submits a third party's message.
 /// - C: a channel that submits a third party's reply to an outgoing mail.
@@ -514,12 +515,29 @@ enum GoldenPage {
           comment             R>open A= O= B= S= AIO= C>open
         """
 
+    /// All that an integration may do with its own words. On a case that is escalated to a supervisor
+    /// it changes neither queue nor assignee.
+    static let movesOfIntegration: String = {
+        let described = ["comment", "note", "add-tag", "remove-tag", "update", "link"]
+            .map { "  \($0) I=" }
+        let routed = ["  transfer-to-queue I>new", "  reassign I>assigned"]
+        var lines: [String] = []
+        for status in ["new", "escalated"] {
+            lines += [status, "  assign I>assigned"] + routed + described
+        }
+        for status in ["assigned", "open", "parked", "pending"] {
+            lines += [status] + routed + described
+        }
+        lines += ["resolved"] + described
+        return lines.joined(separator: "\n")
+    }()
+
     /// The requester's actions that are also allowed through the link in a mail.
     static let openToLink = "comment accept-solution reject-solution close submit-survey"
 
     /// The roles that may create a case, and the status of the new case.
     static let creations = """
-        create           requester>new agent>new supervisor>new ai-agent>new intake>new
+        create           requester>new agent>new supervisor>new ai-agent>new intake>new integration>new
         create-as-owner  agent>open supervisor>open
         """
 }

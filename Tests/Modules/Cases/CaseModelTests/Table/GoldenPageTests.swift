@@ -59,6 +59,7 @@ import Testing
         }
         let makers: [Fixture.Who] = [
             .requester, .agent, .supervisor, .reviewer, .ai, .admin, .system, .thirdParty,
+            .integration,
         ]
         #expect(Set(makers.map(\.actor.role)) == Set(Role.allCases))
         for name in [ActionName.create, .createAsOwner] {
@@ -144,6 +145,10 @@ import Testing
             open[name] = .requester
         }
         let ownedByAI = page(GoldenPage.movesWhereAIOwns)
+        var ofIntegration = page(GoldenPage.movesOfIntegration)
+        for name in [ActionName.assign, .reassign, .transferToQueue] where target == .supervisor {
+            ofIntegration[Key(status: .escalated, action: name)] = nil
+        }
         var compared = 0
         var allowed = 0
         for status in CaseStatus.allCases {
@@ -200,7 +205,8 @@ import Testing
                         )
                         let reached = result.value?.record.status
                         let key = Key(status: status, action: name)
-                        let row = (owner == .ai ? ownedByAI[key] : nil) ?? expected[key]
+                        var row = (owner == .ai ? ownedByAI[key] : nil) ?? expected[key]
+                        if who == .integration { row = ofIntegration[key] }
                         let wanted = who == .link ? open[name].flatMap { row?[$0] } : row?[who]
                         #expect(
                             reached == wanted,

@@ -274,7 +274,7 @@ private struct Life {
         }
         // Invariant 7: a staff command based on a stale version is never accepted.
         let isChatLine = action == .comment && before?.isLiveChat == true
-        if let expected = command.expectedVersion, role.isStaff, !isChatLine {
+        if let expected = command.expectedVersion, role.speaksForCompany, !isChatLine {
             let known = lastChange...(before?.version ?? 0)
             demand(known.contains(expected), "stale", step)
         }
@@ -318,8 +318,19 @@ private struct Life {
         }
         // A scheduled reply outlasts neither its owner nor another message.
         if before?.awaitsSendTime == true, record.awaitsSendTime {
-            demand(!changedOwner && !hasEnded && action != .comment, "a reply still waits", step)
+            let isAnswered = action == .comment && role != .integration
+            demand(!changedOwner && !hasEnded && !isAnswered, "a reply still waits", step)
         }
+        // An integration's reply is no answer.
+        if role == .integration, action == .comment, let before {
+            let isSame = record.status == before.status && record.answers == before.answers
+            demand(
+                isSame && !changedOwner && record.waitsSince == before.waitsSince,
+                "no answer",
+                step
+            )
+        }
+        demand(record.ownerRole != .integration, "an integration as the owner", step)
         // Invariant 8: staff-only content never reaches the requester.
         checkSilence(step)
         checkAssistance(step, after: before)

@@ -53,6 +53,7 @@ enum LifecyclePage {
 
             The *owner* is the person who has the case. An *agent* belongs to the case's team. The *system* is the timers and
             automatic assignment. A *channel* delivers email, chats and calls. The *email link* is in our emails to the customer.
+            An *integration* is another system, such as a CRM; a reply that it hands in from the customer counts as the customer's.
             A *chat visitor* may also do what the email link allows. A case is *accepted* once a person owns it and has begun to work on it.
             Where several rows fit, the first one applies. A case that would return to an owner who has been removed becomes New.
 
@@ -89,6 +90,7 @@ enum LifecyclePage {
         (.supervisor, "supervisor"), (.mover, "whoever moved it there"), (.reviewer, "reviewer"),
         (.aiAgent, "AI agent"), (.aiOwner, "AI agent that owns it"),
         (.aiSender, "AI agent that may send"), (.system, "system"), (.intake, "channel"),
+        (.integration, "integration"),
         (.awaitedParty, "awaited third party"), (.correspondent, "anybody who answers our email"),
     ]
 
@@ -199,6 +201,7 @@ enum LifecyclePage {
         case .sameGuest:
             "If the chat has their address, or none and a message from the last hour. It is then verified."
         case .contactStays: "An AI agent can't change contact details."
+        case .externalIDOnly: "Only the external ID."
         case .linkFromFollowUp: "Only to a later case."
         case .targetIsLinked: "The other case must not be closed."
         case .merged: "Only if a merge closed it."

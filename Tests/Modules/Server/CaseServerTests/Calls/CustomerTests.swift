@@ -135,7 +135,7 @@ import Testing
         try await node.call(CustomersMethods.erase, token: sam) { $0.customer = "bo@example.com" }
         #expect(try await history() == ["", "(erased)", "(erased)"])
         try await node.call(CustomersMethods.erase, token: sam) { $0.customer = "ann@example.com" }
-        #expect(try await history().isEmpty)
+        #expect(await refusal { try await history() }?.code == .notFound)
         try await node.stop()
     }
 
@@ -181,7 +181,7 @@ import Testing
             $0.customer = first.customer
         }
         #expect(second.erased == 2 && second.done)
-        #expect(try await get(node, "a@example.com", sam).customer.version == 0)
+        #expect(await refusal { try await get(node, "a@example.com", sam) }?.code == .notFound)
 
         let named = try await node.create("only a name", token: sam).caseIDText
         let refused = await refusal {

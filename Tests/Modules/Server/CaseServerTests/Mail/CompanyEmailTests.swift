@@ -69,7 +69,7 @@ extension MailTests {
             try await eventually { scene.relay.mails.count == 2 }
             let first = try #require(try taken(scene)["rolf@kund.example"])
             let link = try #require(first.text.firstMatch(of: /ccl_\S+/)).output
-            let words = TextAction.with { $0.text = "My door code is 4711. \(link)" }
+            let words = ReplyAction.with { $0.text = "My door code is 4711. \(link)" }
             _ = try await scene.node.execute(id, .comment(words), token: String(link))
             try await reply(scene, id, "Tack.")
             try await eventually { scene.relay.mails.count == 4 }
@@ -87,7 +87,7 @@ extension MailTests {
             }
             let headers = Self.unacknowledged + "Reply-To: thief@evil.example\r\n"
             let id = try await submit(scene, "1@kund.example", headers).caseIDText
-            let words = TextAction.with { $0.text = "My door code is 4711." }
+            let words = ReplyAction.with { $0.text = "My door code is 4711." }
             _ = try await scene.node.execute(id, .comment(words), token: rolf)
             try await reply(scene, id, "Tack.")
             try await eventually { scene.relay.mails.count == 1 }

@@ -60,7 +60,7 @@ extension MailTests {
                 token: scene.agent
             )
             for number in 1...6 {
-                let comment = TextAction.with { $0.text = "Svar \(number)" }
+                let comment = ReplyAction.with { $0.text = "Svar \(number)" }
                 _ = try await scene.node.execute(
                     made.caseIDText,
                     .comment(comment),
@@ -92,7 +92,7 @@ extension MailTests {
                 .assignToMe(.init()),
                 token: scene.agent
             )
-            let comment = TextAction.with { $0.text = "Vi tittar." }
+            let comment = ReplyAction.with { $0.text = "Vi tittar." }
             _ = try await scene.node.execute(made.caseIDText, .comment(comment), token: scene.agent)
             var waiting = MailsResponse()
             while waiting.mails.first?.problem.isEmpty ?? true { waiting = try await mails(scene) }

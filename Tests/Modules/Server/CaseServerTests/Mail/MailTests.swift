@@ -196,7 +196,7 @@ import Testing
                 .assignToMe(.init()),
                 token: scene.agent
             )
-            let comment = TextAction.with { $0.text = "Vi tittar." }
+            let comment = ReplyAction.with { $0.text = "Vi tittar." }
             _ = try await scene.node.execute(made.caseIDText, .comment(comment), token: scene.agent)
             let waiting = try await awaitCase(scene, made.caseIDText) {
                 $0.deliveries.contains { !$0.problem.isEmpty }
@@ -271,11 +271,12 @@ import Testing
         try await withNode { scene in
             let robot = try await scene.node.add("robot", .aiAgent) { $0.queues = ["help"] }
             let made = try await submit(scene, "1@kund.example", "Precedence: list\r\n")
-            let words = TextAction.with { $0.text = "Byt glödlampan." }
+            let words = ReplyAction.with { $0.text = "Byt glödlampan." }
+            let draft = TextAction.with { $0.text = words.text }
             await #expect(throws: Refused.self) {
                 _ = try await scene.node.execute(made.caseIDText, .comment(words), token: robot)
             }
-            _ = try await scene.node.execute(made.caseIDText, .draft(words), token: robot)
+            _ = try await scene.node.execute(made.caseIDText, .draft(draft), token: robot)
             try await scene.node.putQueue("help") { $0.aiSendsUnseen = true }
             _ = try await scene.node.execute(made.caseIDText, .comment(words), token: robot)
             _ = try await awaitDeliveries(scene, made.caseIDText, 1)
@@ -313,7 +314,7 @@ import Testing
             }
             let me = try await scene.node.call(DirectoryMethods.me, token: token)
             #expect(me.onlyCase == made.caseIDText && me.role == .requester)
-            let answer = TextAction.with { $0.text = "It is E27" }
+            let answer = ReplyAction.with { $0.text = "It is E27" }
             _ = try await scene.node.execute(made.caseIDText, .comment(answer), token: token)
             let list = try await scene.node.call(CasesMethods.list, token: token)
             #expect(list.cases.map(\.idText) == [made.caseIDText])

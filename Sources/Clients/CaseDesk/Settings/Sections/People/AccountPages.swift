@@ -137,12 +137,13 @@ extension AccountPages {
 }
 
 extension Principal {
-    /// True for AI agents and channels, which have tokens but no browser.
-    var isProgram: Bool { role == .aiAgent || role == .intake }
+    /// True for integrations, AI agents and channels, which have tokens but no browser.
+    var isProgram: Bool { role == .integration || role == .aiAgent || role == .intake }
 
     /// The form hides the fields that don't go with the chosen role, and the cluster refuses them.
     mutating func dropValuesOfOtherRoles() {
-        if role?.hasTeams != true { (teams, admin) = ([], false) }
+        if role?.hasTeams != true { admin = false }
+        if role?.hasTeams != true, role != .integration { teams = [] }
         if role?.mayOwn != true { (skills, maximum, phones) = ([], 0, []) }
         if role != .agent, role != .supervisor { emailNotifications = false }
         if role != .aiAgent { queues = [] }

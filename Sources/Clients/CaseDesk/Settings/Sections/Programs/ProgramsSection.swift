@@ -7,16 +7,17 @@ extension SettingsSection {
     static let integrations = SettingsSection(
         "integrations",
         in: .apps,
-        title: Phrase("AI agents and channels"),
+        title: Phrase("Integrations"),
         summary: Phrase("These programs use the API with a token."),
         ProgramPages.self
     )
 }
 
-/// The AI agents and channels, which have tokens but no browser.
+/// The integrations, AI agents and channels, which have tokens but no browser.
 struct ProgramPages: AccountPages {
     let request: SettingsRequest
     let settings: SettingTexts
+    let teams: [Team]
     let queues: [Queue]
     let staff: [Principal]
     let tokens: [Token]
@@ -25,6 +26,7 @@ struct ProgramPages: AccountPages {
         try await Self(
             request: calls.request,
             settings: calls.settings(),
+            teams: calls.teams(),
             queues: calls.queues(),
             staff: calls.staff(),
             tokens: calls.tokens()
@@ -32,32 +34,54 @@ struct ProgramPages: AccountPages {
     }
 
     var entries: [Principal] { staff.filter(\.isProgram) }
-    var addLabel: String { t("Add AI agent or channel") }
-    var auditLabels: [AuditLabel] { editor(of: Principal.with { $0.role = .aiAgent }).auditLabels }
+    var addLabel: String { t("Add integration") }
+    var auditLabels: [AuditLabel] {
+        editor(of: Principal.with { $0.role = .aiAgent }).auditLabels + [AuditLabel(reachedTeams)]
+    }
 
     /// The sentences about people fit programs too.
     static func sentence(_ said: AuditSentence) -> HTML? { PeoplePages.sentence(said) }
 
     var list: HTML {
         table(
-            [t("Name"), t("Role"), t("Queues")],
+            [t("Name"), t("Role"), t("Teams or queues")],
             entries.map {
                 [
                     link($0.title, .integrations, $0.name), "\(t.word(for: $0.role))",
-                    names($0.queues, queues.fieldOptions),
+                    reach(of: $0),
                 ]
             },
-            empty: t("There are no AI agents or channels yet.")
+            empty: t("There are no integrations yet.")
         ).html
+    }
+
+    private func reach(of program: Principal) -> HTML {
+        guard program.role == .integration else {
+            return names(program.queues, queues.fieldOptions)
+        }
+        return program.teams.isEmpty
+            ? "\(t("All teams"))" : names(program.teams, teams.fieldOptions)
+    }
+
+    private var reachedTeams: Property<Principal> {
+        Property(
+            "teams",
+            t("Teams"),
+            Choices(options: teams.fieldOptions),
+            \.teams,
+            hint: t("It reaches only these teams' cases. Choose none for all teams.")
+        )
     }
 
     func editor(of program: Principal?) -> Editor<Principal> {
         let new = Principal.with {
-            ($0.role, $0.queues) = (.aiAgent, [settings["default-queue"] ?? ""])
+            ($0.role, $0.queues) = (.integration, [settings["default-queue"] ?? ""])
         }
         let kind = role(
-            [Role.aiAgent, .intake].map { ($0.label, t.word(for: $0)) },
-            hint: t("An AI agent works on cases. A channel only brings in emails, chats or calls.")
+            [Role.integration, .aiAgent, .intake].map { ($0.label, t.word(for: $0)) },
+            hint: t(
+                "An integration keeps another system in step. An AI agent works on cases. A channel only brings in emails, chats or calls."
+            )
         )
         let served = Property<Principal>(
             "queues",
@@ -65,13 +89,17 @@ struct ProgramPages: AccountPages {
             Choices(options: queues.fieldOptions),
             \.queues
         )
-        let work = program?.role == .intake ? [] : [served] + workload
+        let own: [Property<Principal>] =
+            switch program?.role {
+            case nil: [kind, reachedTeams, served]
+            case .integration?: [reachedTeams]
+            case .aiAgent?: [served] + workload
+            default: []
+            }
         return Editor(
             subject: program ?? new,
             isNew: program == nil,
-            groups: [
-                .init(properties: [principalName] + (program == nil ? [kind, served] : work))
-            ],
+            groups: [.init(properties: [principalName] + own)],
             finish: { changed, form in
                 changed.dropValuesOfOtherRoles()
                 form.rejectDuplicate(changed.title, was: program?.title, among: staff.map(\.title))

@@ -35,7 +35,7 @@ struct TeamPages: EntryPages {
     var auditLabels: [AuditLabel] { editor(of: Team()).auditLabels }
 
     var list: HTML {
-        let members = Dictionary(grouping: staff.flatMap(\.teams)) { $0 }
+        let members = Dictionary(grouping: staff.filter { !$0.isProgram }.flatMap(\.teams)) { $0 }
         let served = Dictionary(grouping: queues, by: \.team)
         return table(
             [t("Name"), t("Members"), t("Queues")],
@@ -59,7 +59,11 @@ struct TeamPages: EntryPages {
     }
 
     func page(of team: Team) -> EditPage<Team> {
-        let people = peopleTable(staff.filter { $0.teams.contains(team.name) }, teams, tokens)
+        let people = peopleTable(
+            staff.filter { !$0.isProgram && $0.teams.contains(team.name) },
+            teams,
+            tokens
+        )
         let members: HTML = """
             <section class="apart"><h2>\(t("Members"))</h2>\
             <p class="soft">\(t("Open a person to change their teams."))</p>\(people)</section>

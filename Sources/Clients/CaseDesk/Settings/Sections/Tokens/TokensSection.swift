@@ -42,9 +42,9 @@ struct TokenPages: SectionPages {
             form.field(
                 "account",
                 t("Account"),
-                .select([("", t("A new supervisor with the token's name"))] + accounts),
+                .select([("", t("A new integration with the token's name"))] + accounts),
                 hint: t(
-                    "The token has this account's rights, and cases show its name. A supervisor sees and changes all cases. Its reply to an unassigned case makes it the assignee."
+                    "The token has this account's rights, and cases show its name. A new integration reaches all teams' cases; limit it under Integrations."
                 ),
                 attributes: #"translate="no""#
             ),
@@ -183,8 +183,7 @@ extension TokenPages {
         var secret = ""
         let error = try await DeskRoutes.failure {
             if form["account"].isEmpty {
-                // Without a team, the account is assigned no cases.
-                let new = Principal.with { ($0.displayName, $0.role) = (name, .supervisor) }
+                let new = Principal.with { ($0.displayName, $0.role) = (name, .integration) }
                 let added = try await calls.add(new, among: staff)
                 form.values["account"] = added.name
             }

@@ -217,7 +217,8 @@ extension Prompt.Message {
         switch entry.kind {
         case .note, .interaction, .status: self.init(.note, entry.shownText)
         case .comment where entry.author.type == .thirdParty: self.init(.other, entry.text)
-        case .created where entry.role?.isStaff == true, .comment where entry.role?.isStaff == true:
+        case .created where entry.role?.isStaff == true,
+            .comment where entry.role?.speaksForCompany == true:
             self.init(entry.staffOnly ? .note : .agent, entry.shownText)
         case _ where entry.isCustomersMessage: self.init(.customer, entry.text)
         default: return nil
