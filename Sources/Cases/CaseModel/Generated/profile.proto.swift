@@ -73,22 +73,27 @@ package struct ProfileEvent: Hashable, Sendable, ProtoMessage {
     package var to: String
     package var by: PrincipalID
     package var at: Timestamp
+    /// The profile's version after the change.
+    package var version: UInt64
 
     package init(
         field: String = "",
         from: String = "",
         to: String = "",
         by: PrincipalID,
-        at: Timestamp
+        at: Timestamp,
+        version: UInt64 = 0
     ) {
         self.field = field
         self.from = from
         self.to = to
         self.by = by
         self.at = at
+        self.version = version
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(500, self.version)
         writer.plain(5, self.at)
         writer.plain(4, self.by)
         writer.plain(3, self.to)
@@ -102,6 +107,7 @@ package struct ProfileEvent: Hashable, Sendable, ProtoMessage {
         self.to = try reader.plain(3)
         self.by = try reader.plain(4)
         self.at = try reader.plain(5)
+        self.version = try reader.plain(500)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -110,7 +116,55 @@ package struct ProfileEvent: Hashable, Sendable, ProtoMessage {
         guard left.to.hasSameBytes(as: right.to) else { return false }
         guard left.by == right.by else { return false }
         guard left.at == right.at else { return false }
+        guard left.version == right.version else { return false }
         return true
+    }
+}
+
+/// A profile's row in the feed. It has none of the customer's data, so it outlives an erasure.
+package struct ProfileFeedRow: Hashable, Sendable, ProtoMessage {
+    package var id: CaseID
+    /// The profile's version after the change.
+    package var version: UInt64
+    /// Empty for an erasure.
+    package var by: PrincipalID
+    package var isMerge: Bool
+    /// The profile that the merge has hidden, if the other customer had one.
+    package var merged: CaseID?
+    package var isErasure: Bool
+
+    package init(
+        id: CaseID,
+        version: UInt64 = 0,
+        by: PrincipalID,
+        isMerge: Bool = false,
+        merged: CaseID? = nil,
+        isErasure: Bool = false
+    ) {
+        self.id = id
+        self.version = version
+        self.by = by
+        self.isMerge = isMerge
+        self.merged = merged
+        self.isErasure = isErasure
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.isErasure)
+        writer.optional(5, self.merged)
+        writer.plain(4, self.isMerge)
+        writer.plain(3, self.by)
+        writer.plain(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.plain(2)
+        self.by = try reader.plain(3)
+        self.isMerge = try reader.plain(4)
+        self.merged = try reader.optional(5)
+        self.isErasure = try reader.plain(6)
     }
 }
 
@@ -269,6 +323,7 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
         internal var by: PrincipalID
         internal var expectedVersion: UInt64?
         internal var action: ProfileAction
+        internal var merged: CaseID?
 
         internal init(
             id: CaseID? = nil,
@@ -276,7 +331,8 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
             name: String = "",
             by: PrincipalID,
             expectedVersion: UInt64? = nil,
-            action: ProfileAction
+            action: ProfileAction,
+            merged: CaseID? = nil
         ) {
             self.id = id
             self.identity = identity
@@ -284,9 +340,11 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.by = by
             self.expectedVersion = expectedVersion
             self.action = action
+            self.merged = merged
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(500, self.merged)
             writer.plain(6, self.action)
             writer.optional(5, self.expectedVersion)
             writer.plain(4, self.by)
@@ -302,6 +360,7 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
             self.by = try reader.plain(4)
             self.expectedVersion = try reader.optional(5)
             self.action = try reader.plain(6)
+            self.merged = try reader.optional(500)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -311,6 +370,7 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
             guard left.by == right.by else { return false }
             guard left.expectedVersion == right.expectedVersion else { return false }
             guard left.action == right.action else { return false }
+            guard left.merged == right.merged else { return false }
             return true
         }
     }
@@ -344,6 +404,11 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
         get { box.value.action }
         _modify { Box.makeUnique(&box); yield &box.value.action }
     }
+    /// For a merge, the other customer's profile, if they have one.
+    package var merged: CaseID? {
+        get { box.value.merged }
+        _modify { Box.makeUnique(&box); yield &box.value.merged }
+    }
 
     package init(
         id: CaseID? = nil,
@@ -351,9 +416,10 @@ package struct ProfileCommand: Hashable, Sendable, ProtoMessage, CustomReflectab
         name: String = "",
         by: PrincipalID,
         expectedVersion: UInt64? = nil,
-        action: ProfileAction
+        action: ProfileAction,
+        merged: CaseID? = nil
     ) {
-        box = Box(Fields(id: id, identity: identity, name: name, by: by, expectedVersion: expectedVersion, action: action))
+        box = Box(Fields(id: id, identity: identity, name: name, by: by, expectedVersion: expectedVersion, action: action, merged: merged))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

@@ -59,6 +59,7 @@ extension ProfileRecord {
         for identity in identities where !old.identities.contains(identity) {
             add(ofIdentities, to: identity.rawValue)
         }
+        for index in lines.indices { lines[index].version = version }
         history += lines
         trimHistory()
     }

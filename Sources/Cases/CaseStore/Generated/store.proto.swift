@@ -431,31 +431,169 @@ package enum KeyLookup: Hashable, Sendable, ProtoMessage {
 
 /// Notifies watchers of one accepted command. It carries no content; watchers separately read the
 /// content that they may see.
-package struct FeedItem: Hashable, Sendable, ProtoMessage {
+package struct FeedItem: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var position: UInt64
+        internal var at: Timestamp
+        internal var caseID: CaseID
+        internal var version: UInt64
+        internal var action: ActionName
+        internal var by: PrincipalID
+        internal var role: Role
+        internal var firstEntry: UInt64
+        internal var entryCount: UInt32
+        internal var publicEntryCount: UInt32
+        internal var before: CaseOutline?
+        internal var after: CaseOutline
+        internal var dueAt: Timestamp?
+        internal var via: PrincipalID?
+        internal var profile: ProfileFeedRow?
+
+        internal init(
+            position: UInt64 = 0,
+            at: Timestamp,
+            caseID: CaseID,
+            version: UInt64 = 0,
+            action: ActionName,
+            by: PrincipalID,
+            role: Role,
+            firstEntry: UInt64 = 0,
+            entryCount: UInt32 = 0,
+            publicEntryCount: UInt32 = 0,
+            before: CaseOutline? = nil,
+            after: CaseOutline,
+            dueAt: Timestamp? = nil,
+            via: PrincipalID? = nil,
+            profile: ProfileFeedRow? = nil
+        ) {
+            self.position = position
+            self.at = at
+            self.caseID = caseID
+            self.version = version
+            self.action = action
+            self.by = by
+            self.role = role
+            self.firstEntry = firstEntry
+            self.entryCount = entryCount
+            self.publicEntryCount = publicEntryCount
+            self.before = before
+            self.after = after
+            self.dueAt = dueAt
+            self.via = via
+            self.profile = profile
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(500, self.profile)
+            writer.optional(440, self.via)
+            writer.optional(13, self.dueAt)
+            writer.plain(12, self.after)
+            writer.optional(11, self.before)
+            writer.plain(10, self.publicEntryCount)
+            writer.plain(9, self.entryCount)
+            writer.plain(8, self.firstEntry)
+            writer.plain(7, self.role)
+            writer.plain(6, self.by)
+            writer.plain(5, self.action)
+            writer.plain(4, self.version)
+            writer.plain(3, self.caseID)
+            writer.plain(2, self.at)
+            writer.plain(1, self.position)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.position = try reader.plain(1)
+            self.at = try reader.plain(2)
+            self.caseID = try reader.plain(3)
+            self.version = try reader.plain(4)
+            self.action = try reader.plain(5)
+            self.by = try reader.plain(6)
+            self.role = try reader.plain(7)
+            self.firstEntry = try reader.plain(8)
+            self.entryCount = try reader.plain(9)
+            self.publicEntryCount = try reader.plain(10)
+            self.before = try reader.optional(11)
+            self.after = try reader.plain(12)
+            self.dueAt = try reader.optional(13)
+            self.via = try reader.optional(440)
+            self.profile = try reader.optional(500)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The item's position in the shard's feed. Positions are consecutive.
-    package var position: UInt64
+    package var position: UInt64 {
+        get { box.value.position }
+        _modify { Box.makeUnique(&box); yield &box.value.position }
+    }
     /// The time of the command, by the shard's clock.
-    package var at: Timestamp
-    package var caseID: CaseID
+    package var at: Timestamp {
+        get { box.value.at }
+        _modify { Box.makeUnique(&box); yield &box.value.at }
+    }
+    package var caseID: CaseID {
+        get { box.value.caseID }
+        _modify { Box.makeUnique(&box); yield &box.value.caseID }
+    }
     /// The case's version after the command.
-    package var version: UInt64
-    package var action: ActionName
-    package var by: PrincipalID
-    package var role: Role
+    package var version: UInt64 {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
+    package var action: ActionName {
+        get { box.value.action }
+        _modify { Box.makeUnique(&box); yield &box.value.action }
+    }
+    package var by: PrincipalID {
+        get { box.value.by }
+        _modify { Box.makeUnique(&box); yield &box.value.by }
+    }
+    package var role: Role {
+        get { box.value.role }
+        _modify { Box.makeUnique(&box); yield &box.value.role }
+    }
     /// The number of the first history entry that the command created.
-    package var firstEntry: UInt64
+    package var firstEntry: UInt64 {
+        get { box.value.firstEntry }
+        _modify { Box.makeUnique(&box); yield &box.value.firstEntry }
+    }
     /// The number of history entries that the command created.
-    package var entryCount: UInt32
+    package var entryCount: UInt32 {
+        get { box.value.entryCount }
+        _modify { Box.makeUnique(&box); yield &box.value.entryCount }
+    }
     /// The number of created entries that a requester may read.
-    package var publicEntryCount: UInt32
+    package var publicEntryCount: UInt32 {
+        get { box.value.publicEntryCount }
+        _modify { Box.makeUnique(&box); yield &box.value.publicEntryCount }
+    }
     /// The case's previous status, owner and other outline fields, if the command changed any of them.
     /// Nil if the command created the case.
-    package var before: CaseOutline?
-    package var after: CaseOutline
+    package var before: CaseOutline? {
+        get { box.value.before }
+        _modify { Box.makeUnique(&box); yield &box.value.before }
+    }
+    package var after: CaseOutline {
+        get { box.value.after }
+        _modify { Box.makeUnique(&box); yield &box.value.after }
+    }
     /// The time at which the coordinator must next act on the case, as of this command.
-    package var dueAt: Timestamp?
+    package var dueAt: Timestamp? {
+        get { box.value.dueAt }
+        _modify { Box.makeUnique(&box); yield &box.value.dueAt }
+    }
     /// See `AuditEntry.via`.
-    package var via: PrincipalID?
+    package var via: PrincipalID? {
+        get { box.value.via }
+        _modify { Box.makeUnique(&box); yield &box.value.via }
+    }
+    /// Set if the command changed a customer's profile and no case. Of the other fields, only
+    /// `position` and `at` then mean anything.
+    package var profile: ProfileFeedRow? {
+        get { box.value.profile }
+        _modify { Box.makeUnique(&box); yield &box.value.profile }
+    }
 
     package init(
         position: UInt64 = 0,
@@ -471,57 +609,17 @@ package struct FeedItem: Hashable, Sendable, ProtoMessage {
         before: CaseOutline? = nil,
         after: CaseOutline,
         dueAt: Timestamp? = nil,
-        via: PrincipalID? = nil
+        via: PrincipalID? = nil,
+        profile: ProfileFeedRow? = nil
     ) {
-        self.position = position
-        self.at = at
-        self.caseID = caseID
-        self.version = version
-        self.action = action
-        self.by = by
-        self.role = role
-        self.firstEntry = firstEntry
-        self.entryCount = entryCount
-        self.publicEntryCount = publicEntryCount
-        self.before = before
-        self.after = after
-        self.dueAt = dueAt
-        self.via = via
+        box = Box(Fields(position: position, at: at, caseID: caseID, version: version, action: action, by: by, role: role, firstEntry: firstEntry, entryCount: entryCount, publicEntryCount: publicEntryCount, before: before, after: after, dueAt: dueAt, via: via, profile: profile))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(440, self.via)
-        writer.optional(13, self.dueAt)
-        writer.plain(12, self.after)
-        writer.optional(11, self.before)
-        writer.plain(10, self.publicEntryCount)
-        writer.plain(9, self.entryCount)
-        writer.plain(8, self.firstEntry)
-        writer.plain(7, self.role)
-        writer.plain(6, self.by)
-        writer.plain(5, self.action)
-        writer.plain(4, self.version)
-        writer.plain(3, self.caseID)
-        writer.plain(2, self.at)
-        writer.plain(1, self.position)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.position = try reader.plain(1)
-        self.at = try reader.plain(2)
-        self.caseID = try reader.plain(3)
-        self.version = try reader.plain(4)
-        self.action = try reader.plain(5)
-        self.by = try reader.plain(6)
-        self.role = try reader.plain(7)
-        self.firstEntry = try reader.plain(8)
-        self.entryCount = try reader.plain(9)
-        self.publicEntryCount = try reader.plain(10)
-        self.before = try reader.optional(11)
-        self.after = try reader.plain(12)
-        self.dueAt = try reader.optional(13)
-        self.via = try reader.optional(440)
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// A page of the feed, or the reason why it cannot be read.

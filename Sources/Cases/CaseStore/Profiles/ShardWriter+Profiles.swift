@@ -2,7 +2,7 @@ import CaseModel
 import Primitives
 import ReplicaStore
 
-/// Applies the commands on customer profiles. They add nothing to the feed.
+/// Applies the commands on customer profiles. Each adds a row to the feed, for webhooks.
 extension ShardWriter {
     private var profiles: ProfileTable { ProfileTable(sql: sql) }
 
@@ -41,6 +41,9 @@ extension ShardWriter {
             return .profile(ProfileReceipt(id: profile.id, version: profile.version))
         case .success(let profile):
             try profiles.save(profile, over: old)
+            var row = ProfileFeedRow(id: profile.id, version: profile.version, by: command.by)
+            if case .merge = command.action { (row.isMerge, row.merged) = (true, command.merged) }
+            try appendToFeed(row)
             // Erasing a person who has left the profile reaches only its history, so the log
             // forgets the rest now.
             if !before.keys.allSatisfy(profile.keys.contains) { noteErasure() }
@@ -52,8 +55,20 @@ extension ShardWriter {
     func eraseProfile(_ id: CaseID) throws(StoreError) -> Bool {
         guard let profile = try profiles.load(id) else { return false }
         try profiles.erase(profile, at: memory.state.shardTime)
+        var row = ProfileFeedRow(id: id, version: profile.version + 1, by: PrincipalID(""))
+        row.isErasure = true
+        try appendToFeed(row)
         noteErasure()
         return true
+    }
+
+    private func appendToFeed(_ row: ProfileFeedRow) throws(StoreError) {
+        memory.state.feedPosition += 1
+        let (position, time) = (memory.state.feedPosition, memory.state.shardTime)
+        try writeRows { tables throws(StoreError) in
+            try tables.history.append(row, at: position, time)
+        }
+        if memory.oldestFeedItem == nil { memory.oldestFeedItem = time }
     }
 
     /// Has the file rewritten and the log compacted, as after the erasure of a case.

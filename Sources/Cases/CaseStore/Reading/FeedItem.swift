@@ -46,8 +46,31 @@ extension FeedItem {
         via = head.via
     }
 
+    /// Creates the item for a profile's row. Readers get it although they skip it, because their
+    /// positions must pass it before it expires.
+    init(_ row: ProfileFeedRow, _ time: Timestamp, position: UInt64) {
+        self.init(
+            position: position,
+            at: time,
+            caseID: row.id,
+            version: 0,
+            action: .update,
+            by: row.by,
+            role: .system,
+            after: CaseOutline(
+                status: .deleted,
+                queue: QueueID(""),
+                team: TeamID(""),
+                priority: .normal,
+                queuedAt: .zero
+            )
+        )
+        profile = row
+    }
+
     /// Returns whether the actor sees this feed item as a change, as a removal, or not at all.
     package func view(for actor: Actor) -> FeedView {
+        guard profile == nil else { return .hidden }
         if after.isVisible(to: actor, as: caseID) {
             return actor.role == .requester && publicEntryCount == 0 ? .hidden : .changed
         }

@@ -77,10 +77,18 @@ package struct ShardReader {
 
     /// Like `feed`, without its limit on age: the rows are the cases' histories, and stay for ever.
     package func changes(after position: UInt64, limit: Int) throws(StoreError) -> [FeedItem] {
-        let select =
-            "SELECT head, names, position FROM changes WHERE position > ? ORDER BY position LIMIT ?"
+        let select = """
+            SELECT head, names, position, case_id, at FROM changes
+            WHERE position > ? ORDER BY position LIMIT ?
+            """
         let items = try sql.all(select, position, Self.page(limit)) {
-            try FeedItem($0.value(0), $0.value(1), position: $0.bits(2))
+            try $0.bits(3) == 0
+                ? FeedItem(
+                    $0.value(0, as: ProfileFeedRow.self),
+                    $0.instant(4),
+                    position: $0.bits(2)
+                )
+                : FeedItem($0.value(0), $0.value(1), position: $0.bits(2))
         }
         assert(items.first.map { $0.position == position + 1 } ?? true, "the feed has no gaps")
         return items

@@ -72,6 +72,11 @@ struct IndexWriter {
         )
         defer { select.reset() }
         while backlog.count < IndexBacklog.casesMax, try select.step() {
+            // The index has no profiles.
+            guard select.bits(1) != 0 else {
+                backlog.followed = select.bits(0)
+                continue
+            }
             let head = try translating {
                 try ProtoReader.read(select.bytes(3), from: .response) {
                     reader throws(ProtoDecodingError) in try AuditAction(fields: &reader)

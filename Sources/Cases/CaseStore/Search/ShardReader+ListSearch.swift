@@ -62,7 +62,7 @@ extension ShardReader {
             let query = try file.translate(text, labels: TextQuery(filter: list).labels)
             return try file.allCandidates(query, among: rows, in: index.shard)
         }
-        let select = "SELECT case_id FROM changes WHERE position > ? ORDER BY position DESC LIMIT ?"
+        let select = ChangeTable.selectLatestCasesSQL
         let changed = try sql.all(select, reach.followed, Self.recentChangesMax) {
             try $0.caseID(0)
         }

@@ -173,7 +173,7 @@ extension ShardReader {
         _ lookups: [Lookup],
         after position: UInt64
     ) throws(StoreError) -> TextPage {
-        let select = "SELECT case_id FROM changes WHERE position > ? ORDER BY position DESC LIMIT ?"
+        let select = ChangeTable.selectLatestCasesSQL
         let changed = try sql.all(select, position, Self.recentChangesMax) { try $0.caseID(0) }
         var (page, seen, bytes): (TextPage, Set<CaseID>, Int) = (TextPage(), [], 0)
         var isAll = changed.count < Self.recentChangesMax

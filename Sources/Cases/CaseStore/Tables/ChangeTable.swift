@@ -3,8 +3,12 @@ import Primitives
 import ReplicaStore
 
 /// Stores one row per change of a case, plus the raw messages that the rows refer to. The rows are
-/// keyed by feed position and are never deleted.
+/// keyed by feed position and are never deleted. A change of a profile has a row with `case_id` 0.
 struct ChangeTable {
+    /// Takes a position and a limit. The `+` keeps SQLite from choosing the index by case.
+    static let selectLatestCasesSQL =
+        "SELECT case_id FROM changes WHERE position > ? AND +case_id != 0 ORDER BY position DESC LIMIT ?"
+
     let sql: SQLConnection
 
     /// The part of a `CaseStep` that its row needs. The rest can be freed while the row waits.
@@ -43,6 +47,14 @@ struct ChangeTable {
             let insert = "INSERT OR IGNORE INTO raw (case_id, digest, message) VALUES (?, ?, ?)"
             try sql.run(insert, change.id, raw.digest.bytes, raw.bytes)
         }
+    }
+
+    func append(_ row: ProfileFeedRow, at position: UInt64, _ time: Timestamp) throws(StoreError) {
+        let insert = """
+            INSERT INTO changes (position, at, case_id, last_entry, head, names, salt, public, staff, moves)
+            VALUES (?, ?, 0, 0, ?, x'', x'', x'', x'', 0)
+            """
+        try sql.run(insert, position, time, row.encodedBytes)
     }
 
     /// Erases a case's contents, salts and raw messages. The audit entries in the `head` column are

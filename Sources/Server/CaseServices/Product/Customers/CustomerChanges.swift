@@ -19,7 +19,7 @@ extension CustomerService {
         )
         change.externalID = request.externalID
         try Result { () throws(CaseRefusal) in try change.check() }.refusalAsError.get()
-        return try await once(request, CustomersMethods.change.path, by: actor) {
+        let receipt = try await once(request, CustomersMethods.change.path, by: actor) {
             let known = try await customer(request.customer, "customer", by: actor)
             change.addIdentities = try identities(
                 request.addIdentities,
@@ -39,6 +39,10 @@ extension CustomerService {
             command.expectedVersion = request.expectedVersion
             return command
         }
+        if !request.removeIdentities.isEmpty {
+            try await announceSeparated(from: receipt, by: actor)
+        }
+        return receipt
     }
 
     func merge(_ request: MergeCustomersRequest, by actor: Actor) async throws -> CustomerReceipt {
@@ -56,7 +60,9 @@ extension CustomerService {
                 identities: other.identities,
                 notes: other.profile?.notes ?? []
             )
-            return command(action, on: kept, by: actor)
+            var merge = command(action, on: kept, by: actor)
+            merge.merged = other.profile?.id
+            return merge
         }
     }
 

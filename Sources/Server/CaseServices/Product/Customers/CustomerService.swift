@@ -31,7 +31,7 @@ struct CustomerService: Sendable {
         }
     }
 
-    private func get(
+    func get(
         _ request: GetCustomerRequest,
         by actor: Actor
     ) async throws -> CustomerResponse {

@@ -61,6 +61,23 @@ import Testing
         #expect(try found("example").count == 2)
     }
 
+    @Test func aProfilesRowsInTheFeedHaveNoContentsAndNoWatcherSeesThem() throws {
+        let fixture = try ShardFixture()
+        try fixture.apply(write(ProfileChange(name: "Kimberley"), key: "a"))
+        let id = try #require(try fixture.read { try $0.profiles(of: [People.kim.id]) }.first?.id)
+        try fixture.apply(.eraseProfile(id))
+        try fixture.reopen()
+        let items = try fixture.feedItems()
+        var erasure = ProfileFeedRow(id: id, version: 2, by: PrincipalID(""))
+        erasure.isErasure = true
+        let rows: [ProfileFeedRow?] = [
+            ProfileFeedRow(id: id, version: 1, by: People.anna.id), erasure,
+        ]
+        #expect(items.map(\.profile) == rows && items.map(\.position) == [1, 2])
+        let supervisor = Actor(id: PrincipalID("sam"), role: .supervisor)
+        #expect(items.allSatisfy { $0.view(for: supervisor) == .hidden })
+    }
+
     @Test func anErasedProfileLeavesOnlyItsID() throws {
         let fixture = try ShardFixture()
         try fixture.apply(write(ProfileChange(name: "Kim"), key: "a"))
