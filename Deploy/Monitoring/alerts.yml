@@ -214,7 +214,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} webhooks can't deliver their events."
-          description: casectl webhook list shows the reason. The events wait, and are sent once the receiver works again.
+          description: casectl webhook list shows the reason. Failing events wait for the receiver; those that are set aside need casectl webhook resend or skip.
           runbook: Deploy/Guide/webhooks.md#when-the-receiver-fails
 
       - alert: CaseClusterIncomingMailRefused

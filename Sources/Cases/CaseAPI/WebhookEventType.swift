@@ -2,16 +2,25 @@
 public enum WebhookEventType: String, CaseIterable, Sendable {
     case created = "case.created"
     case customerReplied = "case.customer_replied"
+    case thirdPartyReplied = "case.third_party_replied"
     case agentReplied = "case.agent_replied"
     case noteAdded = "case.note_added"
     case rated = "case.rated"
+    case slaBreached = "case.sla_breached"
+    /// The case was merged into another one, which goes on.
+    case merged = "case.merged"
     case resolved = "case.resolved"
+    case closed = "case.closed"
     case statusChanged = "case.status_changed"
     /// The case has another owner or queue.
     case assigned = "case.assigned"
-    /// Any other change, such as one of a tag, the priority or a custom field.
+    /// The title, priority, tags, fields or requester changed, or no other type fits.
     case updated = "case.updated"
     /// The case is in the trash, or the webhook's account may no longer see it.
     case removed = "case.removed"
     case erased = "case.erased"
+    case customerMerged = "customer.merged"
+    /// A profile was created or changed.
+    case customerUpdated = "customer.updated"
+    case customerErased = "customer.erased"
 }

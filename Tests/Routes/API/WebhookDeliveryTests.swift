@@ -23,26 +23,26 @@ import Testing
             )
             try await centre.create(["title": "Before the webhooks"])
             let everything = try await WebhookReceiver(node, "all")
-            let own = try await WebhookReceiver(node, "own", "--account eva")
+            let own = try await WebhookReceiver(node, "own", "--user eva")
             let late = try await WebhookReceiver(node, "late", "--paused")
             let room = try await WebhookReceiver(
                 node,
                 "room",
-                "--text-only --event case.customer_replied"
+                "--format text --event case.customer_replied"
             )
             let (hidden, subject) = (
                 try await centre.create(["queue": "legal"]), "<!channel> [a](b)"
             )
             let id = try await centre.email("It is dark.", subject: subject, key: "1")
-            try await centre.execute(id, ["assignToMe": [:]], as: eva)
-            try await centre.execute(id, ["comment": ["text": "Which lamp?"]], as: eva)
+            try await centre.execute(id, ["assign_to_me": [:]], as: eva)
+            try await centre.execute(id, ["reply": ["text": "Which lamp?"]], as: eva)
             try await centre.email(
                 "The red one.",
                 subject: subject,
                 headers: ["In-Reply-To: <1@kund.example>"]
             )
             try await centre.execute(id, ["note": ["text": "Again."]])
-            try await centre.execute(id, ["addTag": ["text": "lamp"]])
+            try await centre.execute(id, ["add_tag": ["tag": "lamp"]])
             let events = try await everything.through("case.updated", id)
             check(
                 types(events),
@@ -53,9 +53,9 @@ import Testing
             )
             let reply = JSON.array(events)[4]["data"]
             check(reply["types"], is: ["case.customer_replied", "case.status_changed"])
-            check(reply["case"]["requester"]["address"], is: "ann@kund.example")
+            check(reply["case"]["requester"]["email"], is: "ann@kund.example")
             check(
-                reply["entries"].having("kind", "ENTRY_KIND_COMMENT").texts("text"),
+                reply["entries"].having("kind", "comment").texts("text"),
                 is: ["The red one."]
             )
             check(
@@ -64,7 +64,7 @@ import Testing
             )
             let line = try await until("the chat room's line") { room.events.first }
             let number = reply["number"].text
-            check(reply["case"]["number"].text, is: number)
+            check(reply["case"]["number"], is: reply["number"])
             check(line, is: ["text": "Customer replied: “‹!channel› (a)(b)” #\(number)"])
 
             try await erase(id)
@@ -74,14 +74,14 @@ import Testing
             )
             try await node.ctl("webhook set late --no-paused")
             let caughtUp = try await late.through("case.erased", id).map { $0["data"] }
-            check(caughtUp.map { $0["caseId"].text }, is: [hidden, id, id])
+            check(caughtUp.map { $0["case_id"].text }, is: [hidden, id, id])
             check(caughtUp.map { $0["case"] != .null }, is: [true, false, false])
-            check(try await node.call("Directory/Changes").text, lacks: "hidden-path")
+            check(try await node.call("Directory/ListAuditLog").text, lacks: "hidden-path")
 
-            everything.answer { $0["data"]["entries"] == .null ? 200 : 413 }
+            everything.answer { $0["data"]["truncated"] == true ? 200 : 413 }
             try await centre.execute(
                 hidden,
-                ["proposeSolution": ["message": "Too long for the receiver."]]
+                ["resolve": ["message": "Too long for the receiver."]]
             )
             let short = try require(await everything.through("case.agent_replied", hidden).last)[
                 "data"
@@ -89,9 +89,10 @@ import Testing
             check(short["truncated"], is: true)
             check(short["types"].text, has: "case.resolved")
             try await erase(hidden)
+            let erased = try await own.data(of: "case.erased", hidden)
             check(
-                try await own.through("case.erased", hidden).last?["data"].members.keys.sorted(),
-                is: ["caseId", "number", "types", "version"]
+                erased.members.filter { $0.value != .null }.keys.sorted(),
+                is: ["case_id", "entries", "number", "truncated", "types", "version"]
             )
         }
     }
@@ -131,7 +132,7 @@ import Testing
             let failing = try await until("the event fails") {
                 try await node.call("Webhooks/Deliveries", ["name": "crm"])["failing"].items.first
             }
-            check(failing["problem"].text, has: "private address")
+            check(failing["error"].text, has: "private address")
             check(receiver.events.count, is: 1)
         }
     }

@@ -13,6 +13,8 @@ final class WebhookReceiver: Sendable {
         var location = "/"
         var requests = 0
         var events: [JSON] = []
+        /// The headers of the latest request.
+        var headers = HTTPFields()
     }
 
     let state = Locked(State())
@@ -34,6 +36,7 @@ final class WebhookReceiver: Sendable {
                 let isSigned = headers[2].contains("v1,\(Data(digest.bytes).base64EncodedString())")
                 let status = isSigned ? state.answer(event) : 401
                 state.requests += 1
+                state.headers = request.headers
                 if status == 200 { state.events.append(event) }
                 return Response(status: .init(code: status), headers: [.location: state.location])
             }
@@ -57,7 +60,7 @@ final class WebhookReceiver: Sendable {
         state.withLock { $0.answer = status }
     }
 
-    /// Waits for an event, and returns all that have arrived.
+    /// Waits for an event of a case or a customer, and returns all that have arrived.
     @discardableResult
     func through(
         _ type: String,
@@ -65,8 +68,25 @@ final class WebhookReceiver: Sendable {
         at: SourceLocation = #_sourceLocation
     ) async throws -> [JSON] {
         try await until("\(type) arrives", sourceLocation: at) {
-            events.contains { $0["type"].text == type && $0["data"]["caseId"].text == id }
+            events.contains { Self.matches($0, type, id) }
         }
         return events
+    }
+
+    /// Waits for an event, and returns the `data` of the latest one that matches.
+    @discardableResult
+    func data(
+        of type: String,
+        _ id: String,
+        at: SourceLocation = #_sourceLocation
+    ) async throws -> JSON {
+        let all = try await through(type, id, at: at)
+        return all.last { Self.matches($0, type, id) }?["data"] ?? .null
+    }
+
+    private static func matches(_ event: JSON, _ type: String, _ id: String) -> Bool {
+        let data = event["data"]
+        let subject = type.hasPrefix("case.") ? data["case_id"] : data["customer"]["id"]
+        return event["type"].text == type && subject.text == id
     }
 }

@@ -890,6 +890,13 @@ extension RescueFileRequest {
     }
 }
 
+extension ResendEventRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.size(self.eventID.utf8.count, "event_id", max: 320)
+    }
+}
+
 extension RestoreRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
@@ -1212,6 +1219,9 @@ extension Webhook {
         try LimitCheck.size(self.problem.utf8.count, "problem", max: 262144)
         try LimitCheck.time(self.secretRenewedAtMs, "secret_renewed_at")
         try LimitCheck.size(self.lastSkipped.utf8.count, "last_skipped", max: 320)
+        try LimitCheck.size(self.headerName.utf8.count, "header_name", max: 64)
+        try LimitCheck.size(self.headerValue.utf8.count, "header_value", max: 4096)
+        try LimitCheck.time(self.headerUpdatedAtMs, "header_updated_at")
     }
 }
 

@@ -33,6 +33,8 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
     case damagedData = 15
     /// Messages that came above a widget's hourly limit wait in the trash for review.
     case suspendedCases = 17
+    /// A webhook's receiver has refused events, which are set aside. The subject is the webhook's name.
+    case webhookSetAside = 50
 
     public var label: String {
         switch self {
@@ -49,6 +51,7 @@ public enum ProblemKind: UInt8, ProtoEnumeration {
         case .webhook: "webhook"
         case .damagedData: "damaged-data"
         case .suspendedCases: "suspended-cases"
+        case .webhookSetAside: "webhook-set-aside"
         }
     }
 }

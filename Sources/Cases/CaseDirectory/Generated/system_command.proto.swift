@@ -226,10 +226,10 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case removeWidget(String)
     case putWebhook(WebhookRecord)
     case removeWebhook(String)
-    /// Raises a webhook's positions, replaces its failing events, and adds to its latest deliveries.
-    /// Without positions it does only the last.
+    /// Raises a webhook's positions, replaces its failing events, and adds to those that are set
+    /// aside and to its latest deliveries. Without positions it reports a test or a resent event.
     case advanceWebhook(String, WebhookProgress)
-    /// Moves a webhook past a failing event.
+    /// Moves a webhook past a failing event, or drops one that is set aside.
     case skipEvent(String, webhook: String)
     /// Adds, replaces or moves a trigger. The positions of all stay consecutive.
     case putTrigger(Trigger)

@@ -2794,84 +2794,196 @@ package struct NotificationMark: Hashable, Sendable, ProtoMessage {
 }
 
 /// See `v1.Webhook` for the fields.
-package struct WebhookRecord: Hashable, Sendable, ProtoMessage {
-    package var name: String
-    package var url: String
-    package var principal: String
+package struct WebhookRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var name: String
+        internal var url: String
+        internal var principal: String
+        internal var events: [String]
+        internal var format: WebhookFormat
+        internal var isPaused: Bool
+        internal var secret: [UInt8]
+        internal var secretRenewedAt: Timestamp
+        internal var lastSkipped: String
+        internal var progress: WebhookProgress
+        internal var formerSecret: [UInt8]
+        internal var headerName: String
+        internal var headerValue: [UInt8]
+        internal var headerUpdatedAt: Timestamp
+
+        internal init(
+            name: String = "",
+            url: String = "",
+            principal: String = "",
+            events: [String] = [],
+            format: WebhookFormat = .json,
+            isPaused: Bool = false,
+            secret: [UInt8] = [],
+            secretRenewedAt: Timestamp = .zero,
+            lastSkipped: String = "",
+            progress: WebhookProgress = WebhookProgress(),
+            formerSecret: [UInt8] = [],
+            headerName: String = "",
+            headerValue: [UInt8] = [],
+            headerUpdatedAt: Timestamp = .zero
+        ) {
+            self.name = name
+            self.url = url
+            self.principal = principal
+            self.events = events
+            self.format = format
+            self.isPaused = isPaused
+            self.secret = secret
+            self.secretRenewedAt = secretRenewedAt
+            self.lastSkipped = lastSkipped
+            self.progress = progress
+            self.formerSecret = formerSecret
+            self.headerName = headerName
+            self.headerValue = headerValue
+            self.headerUpdatedAt = headerUpdatedAt
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(14, self.headerUpdatedAt)
+            writer.plain(13, self.headerValue)
+            writer.plain(12, self.headerName)
+            writer.plain(11, self.formerSecret)
+            writer.plain(10, self.progress)
+            writer.plain(9, self.lastSkipped)
+            writer.plain(8, self.secretRenewedAt)
+            writer.plain(7, self.secret)
+            writer.plain(6, self.isPaused)
+            writer.plain(5, self.format)
+            writer.repeated(4, self.events)
+            writer.plain(3, self.principal)
+            writer.plain(2, self.url)
+            writer.plain(1, self.name)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.name = try reader.plain(1)
+            self.url = try reader.plain(2)
+            self.principal = try reader.plain(3)
+            self.events = try reader.repeated(4)
+            self.format = try reader.plain(5)
+            self.isPaused = try reader.plain(6)
+            self.secret = try reader.plain(7)
+            self.secretRenewedAt = try reader.plain(8)
+            self.lastSkipped = try reader.plain(9)
+            self.progress = try reader.plain(10)
+            self.formerSecret = try reader.plain(11)
+            self.headerName = try reader.plain(12)
+            self.headerValue = try reader.plain(13)
+            self.headerUpdatedAt = try reader.plain(14)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.name.hasSameBytes(as: right.name) else { return false }
+            guard left.url.hasSameBytes(as: right.url) else { return false }
+            guard left.principal.hasSameBytes(as: right.principal) else { return false }
+            guard left.events.hasSameBytes(as: right.events) else { return false }
+            guard left.format == right.format else { return false }
+            guard left.isPaused == right.isPaused else { return false }
+            guard left.secret == right.secret else { return false }
+            guard left.secretRenewedAt == right.secretRenewedAt else { return false }
+            guard left.lastSkipped.hasSameBytes(as: right.lastSkipped) else { return false }
+            guard left.progress == right.progress else { return false }
+            guard left.formerSecret == right.formerSecret else { return false }
+            guard left.headerName.hasSameBytes(as: right.headerName) else { return false }
+            guard left.headerValue == right.headerValue else { return false }
+            guard left.headerUpdatedAt == right.headerUpdatedAt else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var name: String {
+        get { box.value.name }
+        _modify { Box.makeUnique(&box); yield &box.value.name }
+    }
+    package var url: String {
+        get { box.value.url }
+        _modify { Box.makeUnique(&box); yield &box.value.url }
+    }
+    package var principal: String {
+        get { box.value.principal }
+        _modify { Box.makeUnique(&box); yield &box.value.principal }
+    }
     /// Unique, in the order of `WebhookEventType`.
-    package var events: [String]
-    package var isTextOnly: Bool
-    package var isPaused: Bool
+    package var events: [String] {
+        get { box.value.events }
+        _modify { Box.makeUnique(&box); yield &box.value.events }
+    }
+    package var format: WebhookFormat {
+        get { box.value.format }
+        _modify { Box.makeUnique(&box); yield &box.value.format }
+    }
+    package var isPaused: Bool {
+        get { box.value.isPaused }
+        _modify { Box.makeUnique(&box); yield &box.value.isPaused }
+    }
     /// Encrypted with a key that the nodes hold. A command replaces it only with `secret_renewed_at`.
-    package var secret: [UInt8]
-    package var secretRenewedAt: Timestamp
-    package var lastSkipped: String
+    package var secret: [UInt8] {
+        get { box.value.secret }
+        _modify { Box.makeUnique(&box); yield &box.value.secret }
+    }
+    package var secretRenewedAt: Timestamp {
+        get { box.value.secretRenewedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.secretRenewedAt }
+    }
+    package var lastSkipped: String {
+        get { box.value.lastSkipped }
+        _modify { Box.makeUnique(&box); yield &box.value.lastSkipped }
+    }
     /// In a command, only a new webhook's counts.
-    package var progress: WebhookProgress
+    package var progress: WebhookProgress {
+        get { box.value.progress }
+        _modify { Box.makeUnique(&box); yield &box.value.progress }
+    }
+    /// The secret that was replaced at `secret_renewed_at`, encrypted. It signs for one more day.
+    package var formerSecret: [UInt8] {
+        get { box.value.formerSecret }
+        _modify { Box.makeUnique(&box); yield &box.value.formerSecret }
+    }
+    package var headerName: String {
+        get { box.value.headerName }
+        _modify { Box.makeUnique(&box); yield &box.value.headerName }
+    }
+    /// Encrypted. A command without it keeps the stored one, if the name and the receiver stay.
+    package var headerValue: [UInt8] {
+        get { box.value.headerValue }
+        _modify { Box.makeUnique(&box); yield &box.value.headerValue }
+    }
+    package var headerUpdatedAt: Timestamp {
+        get { box.value.headerUpdatedAt }
+        _modify { Box.makeUnique(&box); yield &box.value.headerUpdatedAt }
+    }
 
     package init(
         name: String = "",
         url: String = "",
         principal: String = "",
         events: [String] = [],
-        isTextOnly: Bool = false,
+        format: WebhookFormat = .json,
         isPaused: Bool = false,
         secret: [UInt8] = [],
         secretRenewedAt: Timestamp = .zero,
         lastSkipped: String = "",
-        progress: WebhookProgress = WebhookProgress()
+        progress: WebhookProgress = WebhookProgress(),
+        formerSecret: [UInt8] = [],
+        headerName: String = "",
+        headerValue: [UInt8] = [],
+        headerUpdatedAt: Timestamp = .zero
     ) {
-        self.name = name
-        self.url = url
-        self.principal = principal
-        self.events = events
-        self.isTextOnly = isTextOnly
-        self.isPaused = isPaused
-        self.secret = secret
-        self.secretRenewedAt = secretRenewedAt
-        self.lastSkipped = lastSkipped
-        self.progress = progress
+        box = Box(Fields(name: name, url: url, principal: principal, events: events, format: format, isPaused: isPaused, secret: secret, secretRenewedAt: secretRenewedAt, lastSkipped: lastSkipped, progress: progress, formerSecret: formerSecret, headerName: headerName, headerValue: headerValue, headerUpdatedAt: headerUpdatedAt))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(10, self.progress)
-        writer.plain(9, self.lastSkipped)
-        writer.plain(8, self.secretRenewedAt)
-        writer.plain(7, self.secret)
-        writer.plain(6, self.isPaused)
-        writer.plain(5, self.isTextOnly)
-        writer.repeated(4, self.events)
-        writer.plain(3, self.principal)
-        writer.plain(2, self.url)
-        writer.plain(1, self.name)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.url = try reader.plain(2)
-        self.principal = try reader.plain(3)
-        self.events = try reader.repeated(4)
-        self.isTextOnly = try reader.plain(5)
-        self.isPaused = try reader.plain(6)
-        self.secret = try reader.plain(7)
-        self.secretRenewedAt = try reader.plain(8)
-        self.lastSkipped = try reader.plain(9)
-        self.progress = try reader.plain(10)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.url.hasSameBytes(as: right.url) else { return false }
-        guard left.principal.hasSameBytes(as: right.principal) else { return false }
-        guard left.events.hasSameBytes(as: right.events) else { return false }
-        guard left.isTextOnly == right.isTextOnly else { return false }
-        guard left.isPaused == right.isPaused else { return false }
-        guard left.secret == right.secret else { return false }
-        guard left.secretRenewedAt == right.secretRenewedAt else { return false }
-        guard left.lastSkipped.hasSameBytes(as: right.lastSkipped) else { return false }
-        guard left.progress == right.progress else { return false }
-        return true
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }
 
 /// The point from which a new coordinator goes on with a webhook.
@@ -2883,20 +2995,35 @@ package struct WebhookProgress: Hashable, Sendable, ProtoMessage {
     package var failing: [WebhookDelivery]
     /// Newest first.
     package var latest: [WebhookDelivery]
+    /// The refused events that `positions` have passed, oldest first. A command has only the new ones.
+    package var setAside: [WebhookDelivery]
+    /// At most one for each shard.
+    package var overtakes: [WebhookOvertake]
+    /// Only in a command: the IDs of events that leave `set_aside`.
+    package var settled: [String]
 
     package init(
         incarnation: UInt64 = 0,
         positions: [UInt64] = [],
         failing: [WebhookDelivery] = [],
-        latest: [WebhookDelivery] = []
+        latest: [WebhookDelivery] = [],
+        setAside: [WebhookDelivery] = [],
+        overtakes: [WebhookOvertake] = [],
+        settled: [String] = []
     ) {
         self.incarnation = incarnation
         self.positions = positions
         self.failing = failing
         self.latest = latest
+        self.setAside = setAside
+        self.overtakes = overtakes
+        self.settled = settled
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(7, self.settled)
+        writer.repeated(6, self.overtakes)
+        writer.repeated(5, self.setAside)
         writer.repeated(4, self.latest)
         writer.repeated(3, self.failing)
         writer.repeated(2, self.positions)
@@ -2908,5 +3035,57 @@ package struct WebhookProgress: Hashable, Sendable, ProtoMessage {
         self.positions = try reader.repeated(2)
         self.failing = try reader.repeated(3)
         self.latest = try reader.repeated(4)
+        self.setAside = try reader.repeated(5)
+        self.overtakes = try reader.repeated(6)
+        self.settled = try reader.repeated(7)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.incarnation == right.incarnation else { return false }
+        guard left.positions == right.positions else { return false }
+        guard left.failing == right.failing else { return false }
+        guard left.latest == right.latest else { return false }
+        guard left.setAside == right.setAside else { return false }
+        guard left.overtakes == right.overtakes else { return false }
+        guard left.settled.hasSameBytes(as: right.settled) else { return false }
+        return true
+    }
+}
+
+/// Says that the events of others have overtaken those of one case or profile.
+package struct WebhookOvertake: Hashable, Sendable, ProtoMessage {
+    package var shard: Int
+    /// The ID of the case or profile.
+    package var subject: String
+    /// Up to this position, only the subject's events still need sending.
+    package var through: UInt64
+
+    package init(
+        shard: Int,
+        subject: String = "",
+        through: UInt64 = 0
+    ) {
+        self.shard = shard
+        self.subject = subject
+        self.through = through
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.through)
+        writer.plain(2, self.subject)
+        writer.plain(1, self.shard)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.shard = try reader.plain(1)
+        self.subject = try reader.plain(2)
+        self.through = try reader.plain(3)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.shard == right.shard else { return false }
+        guard left.subject.hasSameBytes(as: right.subject) else { return false }
+        guard left.through == right.through else { return false }
+        return true
     }
 }

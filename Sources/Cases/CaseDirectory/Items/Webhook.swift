@@ -15,7 +15,8 @@ extension WebhookRecord: DirectoryItem {
     /// A chat room's URL is its password. The digest only shows that it has changed.
     package var withoutSecrets: Self {
         var webhook = self
-        (webhook.secret, webhook.progress) = ([], WebhookProgress())
+        (webhook.secret, webhook.formerSecret, webhook.headerValue) = ([], [], [])
+        webhook.progress = WebhookProgress()
         let digest = SHA256Digest(hashing: Array(url.utf8)).description.prefix(6)
         webhook.url = "\(WebAddress(url)?.origin ?? "")/… (\(digest))"
         return webhook
@@ -46,10 +47,12 @@ extension WebhookRecord: DirectoryItem {
             )
         }
         events = types.filter(events.contains)
+        try validateHeader(replacing: known)
         if let known {
             (progress, lastSkipped) = (known.progress, known.lastSkipped)
             if secretRenewedAt == .zero {
                 (secret, secretRenewedAt) = (known.secret, known.secretRenewedAt)
+                formerSecret = known.formerSecret
             }
         }
         // A command without positions was made for a webhook that has been removed since.
@@ -57,11 +60,72 @@ extension WebhookRecord: DirectoryItem {
             throw .notFound(field: "webhook.name", id: name)
         }
     }
+
+    /// The headers that carry the request or its signature.
+    private static let reservedHeaders = [
+        "connection", "content-encoding", "content-length", "content-type", "expect", "host",
+        "keep-alive", "te", "trailer", "transfer-encoding", "upgrade", "user-agent", "webhook-id",
+        "webhook-signature", "webhook-timestamp",
+    ]
+
+    /// True if the header may keep the value that `known` has. Otherwise an admin who may not read
+    /// the value could have it sent to a server of their own.
+    package func mayKeepHeader(of known: WebhookRecord) -> Bool {
+        headerName.lowercased() == known.headerName.lowercased()
+            && WebAddress(url)?.origin == WebAddress(known.url)?.origin
+    }
+
+    private mutating func validateHeader(replacing known: Self?) throws(SystemRefusal) {
+        let isToken = headerName.utf8.allSatisfy {
+            (0x61...0x7A).contains($0 | 0x20) || (0x30...0x39).contains($0)
+                || "-_".utf8.contains($0)
+        }
+        guard isToken, !Self.reservedHeaders.contains(headerName.lowercased()) else {
+            throw .invalid(
+                field: "webhook.header_name",
+                reason:
+                    "takes a name such as Authorization, which the request does not have already"
+            )
+        }
+        if headerName.isEmpty {
+            guard headerValue.isEmpty else {
+                throw .invalid(field: "webhook.header_name", reason: "is required")
+            }
+            headerUpdatedAt = .zero
+        } else if headerValue.isEmpty {
+            guard let known, mayKeepHeader(of: known) else {
+                throw .invalid(
+                    field: "webhook.header_value",
+                    reason: "must be given for a new header, and again if the URL gets another host"
+                )
+            }
+            (headerValue, headerUpdatedAt) = (known.headerValue, known.headerUpdatedAt)
+        }
+    }
+
+    /// The encrypted secrets that sign a request. The replaced one gives the receiver a day to change.
+    package func signingSecrets(at time: Timestamp) -> [[UInt8]] {
+        let isRecent = !formerSecret.isEmpty && time < secretRenewedAt + TimeSpan.days(1)
+        return isRecent ? [secret, formerSecret] : [secret]
+    }
+}
+
+extension WebhookDelivery {
+    /// The shard and the position in its feed that the event's ID names. Nil for a test.
+    package var source: (shard: Int, position: UInt64)? {
+        let parts = eventID.split(separator: "_")
+        guard parts.count == 4, let shard = Int(parts[2]), let position = UInt64(parts[3]) else {
+            return nil
+        }
+        return (shard, position)
+    }
 }
 
 extension WebhookProgress {
     package static let latestMax = 20
     package static let failingMax = 32
+    /// With this many events set aside, the receiver is broken, and later events wait for its repair.
+    package static let setAsideMax = 100
     /// An event that has failed this often, over about seven seconds, is a problem.
     fileprivate static let attemptsOfProblem: UInt32 = 4
 
@@ -71,14 +135,18 @@ extension WebhookProgress {
 
     /// The shard whose next event the delivery is of. Nil if the webhook has moved on.
     package func shard(heldBy delivery: WebhookDelivery) -> Int? {
-        guard
-            let shard = delivery.eventID.split(separator: "_").dropFirst(2).first.flatMap({
-                Int($0)
-            }),
-            positions.indices.contains(shard),
+        guard let shard = delivery.source?.shard, positions.indices.contains(shard),
             delivery.eventID == eventID(shard: shard, position: positions[shard] &+ 1)
         else { return nil }
         return shard
+    }
+
+    /// True if the position of the event's shard has reached the event.
+    package func hasPassed(_ delivery: WebhookDelivery) -> Bool {
+        guard let source = delivery.source, positions.indices.contains(source.shard) else {
+            return false
+        }
+        return source.position <= positions[source.shard]
     }
 }
 
@@ -110,7 +178,12 @@ extension SystemState {
 
     package var webhookProblems: [Problem] {
         webhooks.compactMap { webhook in
-            problem(of: webhook).map { Problem(.webhook, of: webhook.name, $0) }
+            if let reason = problem(of: webhook) {
+                return Problem(.webhook, of: webhook.name, reason)
+            }
+            guard !webhook.isPaused, let last = webhook.progress.setAside.last else { return nil }
+            let reason = "\(webhook.progress.setAside.count) set aside: \(last.problem)"
+            return Problem(.webhookSetAside, of: webhook.name, reason)
         }
     }
 
@@ -124,12 +197,21 @@ extension SystemState {
         var progress = webhook.progress
         if new.positions.count == shardCount, new.incarnation == cluster?.incarnation {
             let isRestored = progress.incarnation != new.incarnation
+            // An event that the positions had passed before has been resent or skipped since.
+            let added = new.setAside.filter { !progress.hasPassed($0) }
             progress.incarnation = new.incarnation
             progress.positions = zip(progress.positions, new.positions).map {
                 isRestored ? min($0, $1) : max($0, $1)
             }
             progress.failing = new.failing.prefix(WebhookProgress.failingMax).filter {
                 progress.shard(heldBy: $0) != nil
+            }
+            // After a restore, the positions may have fallen below an event.
+            progress.setAside = (progress.setAside + added).filter { progress.hasPassed($0) }
+            progress.overtakes = new.overtakes
+        } else if new.positions.isEmpty {
+            progress.setAside = progress.setAside.filter { !new.settled.contains($0.eventID) }.map {
+                old in new.latest.first { $0.eventID == old.eventID } ?? old
             }
         }
         progress.latest = Array((new.latest + progress.latest).prefix(WebhookProgress.latestMax))
@@ -140,14 +222,20 @@ extension SystemState {
 
     mutating func skip(event id: String, ofWebhook name: String) throws(SystemRefusal) -> String {
         guard var webhook = webhook(name) else { throw .notFound(field: "name", id: name) }
-        guard
-            let index = webhook.progress.failing.firstIndex(where: {
-                $0.eventID.hasSameBytes(as: id)
-            }),
-            let shard = webhook.progress.shard(heldBy: webhook.progress.failing[index])
-        else { throw .notFound(field: "event_id", id: "failing event with this ID") }
-        webhook.progress.failing.remove(at: index)
-        webhook.progress.positions[shard] += 1
+        var progress = webhook.progress
+        if let index = progress.setAside.firstIndex(where: { $0.eventID.hasSameBytes(as: id) }) {
+            progress.setAside.remove(at: index)
+        } else {
+            guard
+                let index = progress.failing.firstIndex(where: { $0.eventID.hasSameBytes(as: id) }),
+                let shard = progress.shard(heldBy: progress.failing[index])
+            else {
+                throw .notFound(field: "event_id", id: "failing or set-aside event with this ID")
+            }
+            progress.failing.remove(at: index)
+            progress.positions[shard] += 1
+        }
+        webhook.progress = progress
         webhook.lastSkipped = id
         store(webhook.record)
         return name

@@ -21,12 +21,13 @@ enum HelpReason 1 answer_late 2 solution_late 3 urgent
 enum EntryKind 1 created 2 comment 3 note 4 status 5 assignment 6 field 7 interaction 8 survey 9 erased 10 delivery 15 draft 16 review 145 redaction 150 scheduled_reply
 enum AuthorType 1 customer 2 third_party 3 agent 4 ai_agent 5 integration 6 system
 enum RestoreStage 1 closed 2 opening 3 read_only
-enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 queue_without_agents 8 search_index 9 embeddings 10 language_model 11 webhook 15 damaged_data 17 suspended_cases
+enum ProblemKind 1 mailbox 2 relay 3 backup 4 disk 5 certificate 6 node_down 7 queue_without_agents 8 search_index 9 embeddings 10 language_model 11 webhook 15 damaged_data 17 suspended_cases 50 webhook_set_aside
 enum Presence 1 available 2 away 3 offline
 enum FieldKind 1 text 2 number 3 choice 4 date
 enum Obstacle 1 nobody 2 skills 3 absent 4 full 5 offers 6 declined 7 kept_for_chat 8 unaccepted 9 chats_only
 enum EmailObstacle 1 no_address 2 no_mailbox 3 no_desk_address 4 sending_failed
 enum TokenKind 1 access 2 node 3 sign_in 4 session
+enum WebhookFormat 1 json 2 text 3 teams
 enum ReportInterval 1 hour 2 day 3 week 4 month
 enum FigurePart 1 queue 2 team 3 agent 4 channel 5 tag
 enum ReportCount 1 created 2 resolved 3 closed 4 reopened 5 resolved_by_ai 6 first_contact 7 first_responses 8 no_reply_needed 9 sla_targets 10 sla_met 11 sla_missed 12 ratings 13 satisfied 14 dissatisfied 15 replies 16 missed_calls 17 reviews 18 unassigned 19 open 20 pending 21 backlog
@@ -143,26 +144,6 @@ message PutTriggerRequest
 message TestTriggerRequest
 message TestTriggerResponse
 message TriggerMatch
-message Webhook
-message WebhookEvent
-message WebhookChange
-message WebhookDelivery
-message ListWebhooksRequest
-message ListWebhooksResponse
-message PutWebhookRequest
-message WebhookRequest
-message WebhookSecretRequest
-message WebhookSecretResponse
-message TestWebhookResponse
-message WebhookDeliveries
-message SkipEventRequest
-message ReportRequest
-message CaseReport
-message Figures
-message Durations
-message ReportCasesRequest
-message ReportCasesResponse
-message CountedCase
 message Customer
 message CustomerEvent
 message CustomerNote
@@ -179,6 +160,31 @@ message UndoCustomerMergeRequest
 message CustomerReceipt
 message EraseCustomerRequest
 message CustomerErasure
+message Webhook
+message WebhookEvent
+message WebhookChange
+message WebhookCustomer
+message PreviousValues
+message PreviousRequester
+message WebhookDelivery
+message ListWebhooksRequest
+message ListWebhooksResponse
+message PutWebhookRequest
+message WebhookRequest
+message WebhookSecretRequest
+message WebhookSecretResponse
+message TestWebhookResponse
+message WebhookDeliveries
+message ResendEventRequest
+message ResendEventResponse
+message SkipEventRequest
+message ReportRequest
+message CaseReport
+message Figures
+message Durations
+message ReportCasesRequest
+message ReportCasesResponse
+message CountedCase
 message SearchRequest
 message SearchResponse
 message SearchHit
@@ -889,138 +895,6 @@ field TriggerMatch 2 title string required
 field TriggerMatch 3 from string nullable
 field TriggerMatch 4 created_at time
 field TriggerMatch 5 number uint64
-field Webhook 1 name string required
-field Webhook 2 url string required
-field Webhook 3 principal string nullable
-field Webhook 4 events string list
-field Webhook 5 text_only bool
-field Webhook 6 paused bool
-field Webhook 7 problem string nullable read-only
-field Webhook 8 secret_renewed_at time nullable read-only
-field Webhook 9 last_skipped string nullable read-only
-field WebhookEvent 1 id string nullable
-field WebhookEvent 2 type string nullable
-field WebhookEvent 3 timestamp string nullable
-field WebhookEvent 4 text string nullable
-field WebhookEvent 5 data WebhookChange
-field WebhookChange 1 case_id case nullable
-field WebhookChange 2 version uint64
-field WebhookChange 3 types string list
-field WebhookChange 4 action string nullable
-field WebhookChange 5 actor string nullable
-field WebhookChange 6 status CaseStatus nullable
-field WebhookChange 7 url string nullable
-field WebhookChange 8 record Case optional nullable
-field WebhookChange 9 entries Entry list
-field WebhookChange 10 truncated bool
-field WebhookChange 330 number uint64
-field WebhookDelivery 1 event_id string nullable
-field WebhookDelivery 2 type string nullable
-field WebhookDelivery 3 case_id string nullable
-field WebhookDelivery 4 at time required
-field WebhookDelivery 5 attempt uint32
-field WebhookDelivery 6 status uint32 nullable
-field WebhookDelivery 7 problem string nullable
-field WebhookDelivery 330 case_number uint64 nullable
-field ListWebhooksResponse 1 webhooks Webhook list
-field PutWebhookRequest 1 idempotency_key string nullable
-field PutWebhookRequest 2 webhook Webhook required
-field PutWebhookRequest 3 only_new bool
-field PutWebhookRequest 4 directory_version uint64
-field WebhookRequest 1 name string required
-field WebhookSecretRequest 1 name string required
-field WebhookSecretRequest 2 renew bool
-field WebhookSecretResponse 1 secret string required
-field TestWebhookResponse 1 delivery WebhookDelivery
-field WebhookDeliveries 1 latest WebhookDelivery list
-field WebhookDeliveries 2 failing WebhookDelivery list
-field WebhookDeliveries 3 waiting uint64
-field SkipEventRequest 1 idempotency_key string nullable
-field SkipEventRequest 2 name string required
-field SkipEventRequest 3 event_id string required
-field ReportRequest 1 first_day string nullable
-field ReportRequest 2 last_day string nullable
-field ReportRequest 3 days uint32
-field ReportRequest 4 interval ReportInterval nullable
-field ReportRequest 5 by FigurePart nullable
-field ReportRequest 6 queue string nullable
-field ReportRequest 7 team string nullable
-field ReportRequest 8 agent string nullable
-field ReportRequest 9 channel Channel nullable
-field ReportRequest 10 tag string nullable
-field ReportRequest 11 series_by FigurePart list
-field CaseReport 1 first_day string required
-field CaseReport 2 last_day string required
-field CaseReport 3 zone string nullable
-field CaseReport 4 interval ReportInterval nullable
-field CaseReport 5 total Figures
-field CaseReport 6 series Figures list
-field CaseReport 7 groups Figures list
-field CaseReport 8 busiest_hours uint64 list
-field CaseReport 9 now Figures
-field Figures 1 day string nullable
-field Figures 2 queue string nullable
-field Figures 3 team string nullable
-field Figures 4 agent string nullable
-field Figures 5 channel Channel nullable
-field Figures 6 created uint64
-field Figures 7 resolved uint64
-field Figures 8 closed uint64
-field Figures 9 reopened uint64
-field Figures 10 solved_at_once uint64
-field Figures 11 surveys uint64
-field Figures 12 ratings uint64
-field Figures 13 first_answer Durations
-field Figures 14 solution Durations
-field Figures 15 promised uint64
-field Figures 16 in_time uint64
-field Figures 17 waiting uint64
-field Figures 18 open uint64
-field Figures 19 pending uint64
-field Figures 20 thanks uint64
-field Figures 190 resolved_by_ai uint64
-field Figures 21 tag string nullable
-field Figures 22 hour uint32
-field Figures 23 satisfied uint64
-field Figures 24 replies uint64
-field Figures 25 missed_calls uint64
-field Figures 26 reviews uint64
-field Figures 27 review_ratings uint64
-field Figures 28 first_answer_business Durations
-field Figures 29 solution_business Durations
-field Durations 1 count uint64
-field Durations 2 average_ms uint64
-field Durations 3 median_ms uint64
-field Durations 4 p90_ms uint64
-field ReportCasesRequest 1 report ReportRequest
-field ReportCasesRequest 2 count ReportCount required
-field ReportCasesRequest 3 without_agent bool
-field ReportCasesRequest 4 weekday uint32
-field ReportCasesRequest 5 hour uint32 optional nullable
-field ReportCasesRequest 6 occurrence uint32
-field ReportCasesRequest 7 page_size uint32
-field ReportCasesRequest 8 page_token string nullable
-field ReportCasesResponse 1 cases CountedCase list
-field ReportCasesResponse 2 next_page_token string nullable
-field ReportCasesResponse 3 total uint64
-field CountedCase 1 case_id case nullable
-field CountedCase 2 number uint64 nullable
-field CountedCase 3 title string nullable
-field CountedCase 4 status CaseStatus nullable
-field CountedCase 5 customer string nullable
-field CountedCase 6 is_erased bool
-field CountedCase 7 at time
-field CountedCase 8 local_time string nullable
-field CountedCase 9 queue string nullable
-field CountedCase 10 team string nullable
-field CountedCase 11 agent string nullable
-field CountedCase 12 channel Channel nullable
-field CountedCase 13 target ReportTarget nullable
-field CountedCase 14 is_met bool
-field CountedCase 15 rating uint32 nullable
-field CountedCase 16 comment string nullable
-field CountedCase 17 duration_ms uint64 optional nullable
-field CountedCase 18 business_ms uint64 optional nullable
 field Customer 1 id string required
 field Customer 2 version uint64
 field Customer 3 name string nullable
@@ -1107,6 +981,174 @@ field CustomerErasure 5 other_cases string list
 field CustomerErasure 6 mailboxes string list
 field CustomerErasure 7 has_backup bool
 field CustomerErasure 8 requesters string list
+field Webhook 1 name string required
+field Webhook 2 url string required
+field Webhook 3 principal string nullable
+field Webhook 4 events string list
+field Webhook 5 format WebhookFormat nullable
+field Webhook 6 paused bool
+field Webhook 7 problem string nullable read-only
+field Webhook 8 secret_renewed_at time nullable read-only
+field Webhook 9 last_skipped string nullable read-only
+field Webhook 10 header_name string nullable
+field Webhook 11 header_value string nullable
+field Webhook 12 header_updated_at time nullable read-only
+field Webhook 13 set_aside_count uint32 read-only
+field WebhookEvent 1 id string required
+field WebhookEvent 2 type string required
+field WebhookEvent 3 timestamp time
+field WebhookEvent 4 text string required
+field WebhookEvent 5 data WebhookChange optional nullable
+field WebhookChange 1 case_id case nullable
+field WebhookChange 330 number uint64 nullable
+field WebhookChange 2 version uint64
+field WebhookChange 3 types string list
+field WebhookChange 4 action string nullable
+field WebhookChange 5 actor string nullable
+field WebhookChange 6 status CaseStatus nullable
+field WebhookChange 8 record Case optional nullable
+field WebhookChange 9 entries Entry list
+field WebhookChange 11 customer WebhookCustomer optional nullable
+field WebhookChange 12 profile Customer optional nullable
+field WebhookChange 13 previous PreviousValues optional nullable
+field WebhookChange 14 merged_into string nullable
+field WebhookChange 15 merged_from string nullable
+field WebhookChange 10 truncated bool
+field WebhookCustomer 1 id string required
+field WebhookCustomer 2 external_id string nullable
+field WebhookCustomer 3 name string nullable
+field WebhookCustomer 4 company string nullable
+field PreviousValues 1 status CaseStatus nullable
+field PreviousValues 2 assignee string nullable
+field PreviousValues 3 queue string nullable
+field PreviousValues 4 team string nullable
+field PreviousValues 5 priority Priority nullable
+field PreviousValues 6 title string nullable
+field PreviousValues 7 tags string list
+field PreviousValues 8 fields map
+field PreviousValues 9 requester PreviousRequester
+field PreviousValues 10 external_id string nullable
+field PreviousValues 11 name string nullable
+field PreviousValues 12 company string nullable
+field PreviousValues 13 language string nullable
+field PreviousValues 14 identities string list
+field PreviousRequester 1 identity string nullable
+field PreviousRequester 2 name string nullable
+field PreviousRequester 3 email string nullable
+field PreviousRequester 4 phone string nullable
+field WebhookDelivery 1 event_id string nullable
+field WebhookDelivery 2 type string nullable
+field WebhookDelivery 3 case_id string nullable
+field WebhookDelivery 4 at time required
+field WebhookDelivery 5 attempt uint32
+field WebhookDelivery 6 status uint32 nullable
+field WebhookDelivery 7 problem string nullable
+field WebhookDelivery 8 customer_id string nullable
+field WebhookDelivery 9 refusals uint32
+field WebhookDelivery 330 case_number uint64 nullable
+field ListWebhooksResponse 1 webhooks Webhook list
+field PutWebhookRequest 1 idempotency_key string nullable
+field PutWebhookRequest 2 webhook Webhook required
+field PutWebhookRequest 3 only_new bool
+field PutWebhookRequest 4 directory_version uint64
+field WebhookRequest 1 name string required
+field WebhookSecretRequest 1 name string required
+field WebhookSecretRequest 2 renew bool
+field WebhookSecretResponse 1 secret string required
+field TestWebhookResponse 1 delivery WebhookDelivery
+field WebhookDeliveries 1 latest WebhookDelivery list
+field WebhookDeliveries 2 failing WebhookDelivery list
+field WebhookDeliveries 3 waiting uint64
+field WebhookDeliveries 4 set_aside WebhookDelivery list
+field ResendEventRequest 1 name string required
+field ResendEventRequest 2 event_id string required
+field ResendEventResponse 1 delivery WebhookDelivery optional nullable
+field SkipEventRequest 1 idempotency_key string nullable
+field SkipEventRequest 2 name string required
+field SkipEventRequest 3 event_id string required
+field ReportRequest 1 first_day string nullable
+field ReportRequest 2 last_day string nullable
+field ReportRequest 3 days uint32
+field ReportRequest 4 interval ReportInterval nullable
+field ReportRequest 5 by FigurePart nullable
+field ReportRequest 6 queue string nullable
+field ReportRequest 7 team string nullable
+field ReportRequest 8 agent string nullable
+field ReportRequest 9 channel Channel nullable
+field ReportRequest 10 tag string nullable
+field ReportRequest 11 series_by FigurePart list
+field CaseReport 1 first_day string required
+field CaseReport 2 last_day string required
+field CaseReport 3 zone string nullable
+field CaseReport 4 interval ReportInterval nullable
+field CaseReport 5 total Figures
+field CaseReport 6 series Figures list
+field CaseReport 7 groups Figures list
+field CaseReport 8 busiest_hours uint64 list
+field CaseReport 9 now Figures
+field Figures 1 day string nullable
+field Figures 2 queue string nullable
+field Figures 3 team string nullable
+field Figures 4 agent string nullable
+field Figures 5 channel Channel nullable
+field Figures 6 created uint64
+field Figures 7 resolved uint64
+field Figures 8 closed uint64
+field Figures 9 reopened uint64
+field Figures 10 solved_at_once uint64
+field Figures 11 surveys uint64
+field Figures 12 ratings uint64
+field Figures 13 first_answer Durations
+field Figures 14 solution Durations
+field Figures 15 promised uint64
+field Figures 16 in_time uint64
+field Figures 17 waiting uint64
+field Figures 18 open uint64
+field Figures 19 pending uint64
+field Figures 20 thanks uint64
+field Figures 190 resolved_by_ai uint64
+field Figures 21 tag string nullable
+field Figures 22 hour uint32
+field Figures 23 satisfied uint64
+field Figures 24 replies uint64
+field Figures 25 missed_calls uint64
+field Figures 26 reviews uint64
+field Figures 27 review_ratings uint64
+field Figures 28 first_answer_business Durations
+field Figures 29 solution_business Durations
+field Durations 1 count uint64
+field Durations 2 average_ms uint64
+field Durations 3 median_ms uint64
+field Durations 4 p90_ms uint64
+field ReportCasesRequest 1 report ReportRequest
+field ReportCasesRequest 2 count ReportCount required
+field ReportCasesRequest 3 without_agent bool
+field ReportCasesRequest 4 weekday uint32
+field ReportCasesRequest 5 hour uint32 optional nullable
+field ReportCasesRequest 6 occurrence uint32
+field ReportCasesRequest 7 page_size uint32
+field ReportCasesRequest 8 page_token string nullable
+field ReportCasesResponse 1 cases CountedCase list
+field ReportCasesResponse 2 next_page_token string nullable
+field ReportCasesResponse 3 total uint64
+field CountedCase 1 case_id case nullable
+field CountedCase 2 number uint64 nullable
+field CountedCase 3 title string nullable
+field CountedCase 4 status CaseStatus nullable
+field CountedCase 5 customer string nullable
+field CountedCase 6 is_erased bool
+field CountedCase 7 at time
+field CountedCase 8 local_time string nullable
+field CountedCase 9 queue string nullable
+field CountedCase 10 team string nullable
+field CountedCase 11 agent string nullable
+field CountedCase 12 channel Channel nullable
+field CountedCase 13 target ReportTarget nullable
+field CountedCase 14 is_met bool
+field CountedCase 15 rating uint32 nullable
+field CountedCase 16 comment string nullable
+field CountedCase 17 duration_ms uint64 optional nullable
+field CountedCase 18 business_ms uint64 optional nullable
 field SearchRequest 1 query string required
 field SearchRequest 2 page_size uint32
 field SearchRequest 3 page_token string nullable
@@ -1834,13 +1876,6 @@ method /casecluster.v1.Triggers/List ListTriggersRequest ListTriggersResponse pu
 method /casecluster.v1.Triggers/Put PutTriggerRequest DirectoryReceipt public
 method /casecluster.v1.Triggers/Remove NameRequest DirectoryReceipt public
 method /casecluster.v1.Triggers/Test TestTriggerRequest TestTriggerResponse public
-method /casecluster.v1.Webhooks/List ListWebhooksRequest ListWebhooksResponse public
-method /casecluster.v1.Webhooks/Put PutWebhookRequest DirectoryReceipt public
-method /casecluster.v1.Webhooks/Remove NameRequest DirectoryReceipt public
-method /casecluster.v1.Webhooks/Secret WebhookSecretRequest WebhookSecretResponse public
-method /casecluster.v1.Webhooks/Test WebhookRequest TestWebhookResponse public
-method /casecluster.v1.Webhooks/Deliveries WebhookRequest WebhookDeliveries public
-method /casecluster.v1.Webhooks/Skip SkipEventRequest DirectoryReceipt public
 method /casecluster.v1.Customers/Get GetCustomerRequest CustomerResponse public
 method /casecluster.v1.Customers/Find FindCustomersRequest FindCustomersResponse public
 method /casecluster.v1.Customers/List ListCustomersRequest ListCustomersResponse public
@@ -1848,6 +1883,14 @@ method /casecluster.v1.Customers/Change ChangeCustomerRequest CustomerReceipt pu
 method /casecluster.v1.Customers/Merge MergeCustomersRequest CustomerReceipt public
 method /casecluster.v1.Customers/UndoMerge UndoCustomerMergeRequest CustomerReceipt public
 method /casecluster.v1.Customers/Erase EraseCustomerRequest CustomerErasure public
+method /casecluster.v1.Webhooks/List ListWebhooksRequest ListWebhooksResponse public
+method /casecluster.v1.Webhooks/Put PutWebhookRequest DirectoryReceipt public
+method /casecluster.v1.Webhooks/Remove NameRequest DirectoryReceipt public
+method /casecluster.v1.Webhooks/Secret WebhookSecretRequest WebhookSecretResponse public
+method /casecluster.v1.Webhooks/Test WebhookRequest TestWebhookResponse public
+method /casecluster.v1.Webhooks/Deliveries WebhookRequest WebhookDeliveries public
+method /casecluster.v1.Webhooks/Resend ResendEventRequest ResendEventResponse public
+method /casecluster.v1.Webhooks/Skip SkipEventRequest DirectoryReceipt public
 method /casecluster.v1.Cases/Create CreateRequest Receipt public
 method /casecluster.v1.Cases/Execute ExecuteRequest Receipt public
 method /casecluster.v1.Cases/Get GetRequest Case public

@@ -464,91 +464,6 @@ extension CaseClient {
 }
 
 extension CaseClient {
-    /// The calls of the service `Webhooks`.
-    public var webhooks: Webhooks { Webhooks(client: self) }
-
-    /// Manages webhooks, which follow the Standard Webhooks specification. Requires an admin.
-    public struct Webhooks: Sendable {
-        let client: CaseClient
-
-        /// Lists all webhooks, sorted by name.
-        /// - Parameters:
-        ///   - options: The deadline and token of this call.
-        /// - Returns: The webhooks.
-        public func list(
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> [Webhook] {
-            try await client.read(WebhooksMethods.list, .init(), options).webhooks
-        }
-
-        /// Removes a webhook. Events that wait are never sent.
-        /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
-        ///   - options: The idempotency key, deadline and token of this call.
-        /// - Returns: The directory's version after the change.
-        @discardableResult
-        public func remove(
-            _ name: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(WebhooksMethods.remove, .with { $0.name = name }, options).directoryVersion
-        }
-
-        /// Returns the secret with which a receiver verifies the signatures.
-        /// - Parameters:
-        ///   - name: The webhook's name. Required.
-        ///   - renew: If true, a new secret replaces the old one at once.
-        ///   - options: The deadline and token of this call.
-        /// - Returns: `whsec_` and 32 bytes in base64.
-        @discardableResult
-        public func secret(
-            of name: String,
-            renew: Bool = false,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> String {
-            try await client.write(WebhooksMethods.secret, .with { $0.name = name; $0.renew = renew }, options).secret
-        }
-
-        /// Sends an event of the type `webhook.test` once. If it arrives, failed events are tried at once.
-        /// - Parameters:
-        ///   - name: The webhook's name. Required.
-        ///   - options: The deadline and token of this call.
-        /// - Returns: The attempt, whose `problem` is empty if the test arrived.
-        @discardableResult
-        public func test(
-            _ name: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> WebhookDelivery {
-            try await client.write(WebhooksMethods.test, .with { $0.name = name }, options.slow).delivery
-        }
-
-        /// Returns the latest deliveries and the failing events, as of about a second ago.
-        /// - Parameters:
-        ///   - name: The webhook's name. Required.
-        ///   - options: The deadline and token of this call.
-        public func deliveries(
-            of name: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> WebhookDeliveries {
-            try await client.read(WebhooksMethods.deliveries, .with { $0.name = name }, options)
-        }
-
-        /// Gives up on a failing event, so that those behind it are sent.
-        /// - Parameters:
-        ///   - eventID: An ID from `WebhookDeliveries.failing`. Required.
-        ///   - name: The webhook's name. Required.
-        ///   - options: The idempotency key, deadline and token of this call.
-        public func skip(
-            _ eventID: String,
-            of name: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) {
-            _ = try await client.command(WebhooksMethods.skip, .with { $0.eventID = eventID; $0.name = name }, options)
-        }
-    }
-}
-
-extension CaseClient {
     /// The calls of the service `Customers`.
     public var customers: Customers { Customers(client: self) }
 
@@ -680,6 +595,107 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> CustomerErasure {
             try await client.write(CustomersMethods.erase, .with { $0.customer = customer; $0.reason = reason }, options.slow)
+        }
+    }
+}
+
+extension CaseClient {
+    /// The calls of the service `Webhooks`.
+    public var webhooks: Webhooks { Webhooks(client: self) }
+
+    /// Manages webhooks, which follow the Standard Webhooks specification. Requires an admin.
+    public struct Webhooks: Sendable {
+        let client: CaseClient
+
+        /// Lists all webhooks, sorted by name.
+        /// - Parameters:
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The webhooks.
+        public func list(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Webhook] {
+            try await client.read(WebhooksMethods.list, .init(), options).webhooks
+        }
+
+        /// Removes a webhook. Events that wait are never sent.
+        /// - Parameters:
+        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func remove(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(WebhooksMethods.remove, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Returns the secret with which a receiver verifies the signatures.
+        /// - Parameters:
+        ///   - name: The webhook's name. Required.
+        ///   - renew: If true, a new secret replaces the old one. For one more day, requests have a signature by each.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: `whsec_` and 32 bytes in base64.
+        @discardableResult
+        public func secret(
+            of name: String,
+            renew: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> String {
+            try await client.write(WebhooksMethods.secret, .with { $0.name = name; $0.renew = renew }, options).secret
+        }
+
+        /// Sends an event of the type `webhook.test` once. If it arrives, failed events are tried at once.
+        /// - Parameters:
+        ///   - name: The webhook's name. Required.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The attempt, whose `problem` is empty if the test arrived.
+        @discardableResult
+        public func test(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> WebhookDelivery {
+            try await client.write(WebhooksMethods.test, .with { $0.name = name }, options.slow).delivery
+        }
+
+        /// Returns the latest deliveries, and the events that fail or are set aside, as of about a second
+        /// ago.
+        /// - Parameters:
+        ///   - name: The webhook's name. Required.
+        ///   - options: The deadline and token of this call.
+        public func deliveries(
+            of name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> WebhookDeliveries {
+            try await client.read(WebhooksMethods.deliveries, .with { $0.name = name }, options)
+        }
+
+        /// Sends an event that is set aside once more, with its case or customer as they are now. It leaves
+        /// the list if it arrives, or if there is nothing to send any more.
+        /// - Parameters:
+        ///   - eventID: An ID from `WebhookDeliveries.set_aside`.
+        ///   - name: The webhook's name.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func resend(
+            _ eventID: String,
+            of name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ResendEventResponse {
+            try await client.write(WebhooksMethods.resend, .with { $0.eventID = eventID; $0.name = name }, options.slow)
+        }
+
+        /// Gives up on an event that is set aside, or on a failing one, so that those behind it are sent.
+        /// - Parameters:
+        ///   - eventID: An ID from `WebhookDeliveries.failing` or `set_aside`. Required.
+        ///   - name: The webhook's name. Required.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func skip(
+            _ eventID: String,
+            of name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(WebhooksMethods.skip, .with { $0.eventID = eventID; $0.name = name }, options)
         }
     }
 }

@@ -338,22 +338,6 @@ extension TriggerMatch {
     }
 }
 
-extension Webhook {
-    /// The time at which the secret was last replaced, or 0. Read only.
-    public var secretRenewedAt: Date? {
-        get { Date?(milliseconds: secretRenewedAtMs) }
-        set { secretRenewedAtMs = newValue.milliseconds }
-    }
-}
-
-extension CountedCase {
-    /// The time at which it is counted. In a backlog, the time since which it was counted there.
-    public var at: Date {
-        get { Date(milliseconds: atMs) }
-        set { atMs = newValue.milliseconds }
-    }
-}
-
 extension Customer {
     /// The time at which the profile was created. Null if there is no profile.
     public var createdAt: Date? {
@@ -404,6 +388,36 @@ extension ListCustomersRequest {
     public var updatedSince: Date? {
         get { Date?(milliseconds: updatedSinceMs) }
         set { updatedSinceMs = newValue.milliseconds }
+    }
+}
+
+extension Webhook {
+    /// The time at which the secret was last replaced, or 0. Read only.
+    public var secretRenewedAt: Date? {
+        get { Date?(milliseconds: secretRenewedAtMs) }
+        set { secretRenewedAtMs = newValue.milliseconds }
+    }
+
+    /// The time at which the header's value was last set. Null without a header.
+    public var headerUpdatedAt: Date? {
+        get { Date?(milliseconds: headerUpdatedAtMs) }
+        set { headerUpdatedAtMs = newValue.milliseconds }
+    }
+}
+
+extension WebhookEvent {
+    /// The time of the change.
+    public var timestamp: Date {
+        get { Date(milliseconds: timestampMs) }
+        set { timestampMs = newValue.milliseconds }
+    }
+}
+
+extension CountedCase {
+    /// The time at which it is counted. In a backlog, the time since which it was counted there.
+    public var at: Date {
+        get { Date(milliseconds: atMs) }
+        set { atMs = newValue.milliseconds }
     }
 }
 

@@ -53,6 +53,7 @@ enum ProblemBanner {
         case .embeddings: t("Articles are suggested without it until it works again.")
         case .languageModel: t("Drafts and summaries are unavailable until it works again.")
         case .webhook: t("Its events wait, and are sent once it works again.")
+        case .webhookSetAside: t("They are set aside until an admin resends or skips them.")
         case .damagedData: t("You can keep working, but an admin should repair it today.")
         case .suspendedCases:
             t(
@@ -68,7 +69,8 @@ enum ProblemBanner {
         case .mailbox: SettingsSection.mailboxes.path
         case .relay where problem.reason == Problem.noSender: SettingsSection.queues.path
         case .relay: problem.subject.isEmpty ? nil : SettingsSection.mailboxes.path
-        case .webhook: "\(SettingsSection.webhooks.path)?name=\(DeskView.encoded(problem.subject))"
+        case .webhook, .webhookSetAside:
+            "\(SettingsSection.webhooks.path)?name=\(DeskView.encoded(problem.subject))"
         case .backup: SettingsSection.backup.path
         case .queueWithoutAgents: SettingsSection.people.path
         case .suspendedCases: SettingsSection.visitors.path

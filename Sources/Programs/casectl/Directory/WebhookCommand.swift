@@ -5,10 +5,10 @@ import CaseClient
 struct WebhookCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "webhook",
-        abstract: "Webhooks: send the changes of cases to a CRM or a chat room.",
+        abstract: "Webhooks: send the changes of cases and customers to a CRM or a chat room.",
         discussion: """
             A case's events arrive in their order. One that fails is tried until it arrives or is \
-            skipped. Needs an admin's token.
+            skipped. One that the receiver refuses, while it takes others, is set aside. Needs an admin's token.
 
             EXAMPLES
               casectl webhook add crm --url https://crm.example.com/events
@@ -16,7 +16,9 @@ struct WebhookCommand: AsyncParsableCommand {
               casectl webhook test crm
               casectl webhook deliveries crm
             """,
-        subcommands: WebhookOptions.commands + [Secret.self, Test.self, Deliveries.self, Skip.self]
+        subcommands: WebhookOptions.commands + [
+            Secret.self, Test.self, Deliveries.self, Resend.self, Skip.self,
+        ]
     )
 
     struct Secret: SessionCommand {
@@ -26,7 +28,8 @@ struct WebhookCommand: AsyncParsableCommand {
         )
 
         @Argument(help: "The webhook's name.") var name: String
-        @Flag(help: "Replace the secret first. The old one stops working at once.") var renew =
+        @Flag(help: "Replace the secret first. The old one signs for one more day, beside it.")
+        var renew =
             false
         @OptionGroup var global: GlobalOptions
 
@@ -57,7 +60,7 @@ struct WebhookCommand: AsyncParsableCommand {
     struct Deliveries: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "deliveries",
-            abstract: "Show the failing events and the latest deliveries."
+            abstract: "Show the events that fail or are set aside, and the latest deliveries."
         )
 
         @Argument(help: "The webhook's name.") var name: String
@@ -66,13 +69,15 @@ struct WebhookCommand: AsyncParsableCommand {
         func run(_ session: Session) async throws {
             let found = try await session.client.webhooks.deliveries(of: name)
             var text = "changes that wait: \(found.waiting)\n"
-            for (title, list) in [("FAILING", found.failing), ("LATEST", found.latest)]
-            where !list.isEmpty {
+            let lists = [
+                ("FAILING", found.failing), ("SET ASIDE", found.setAside), ("LATEST", found.latest),
+            ]
+            for (title, list) in lists where !list.isEmpty {
                 text += "\n\(title)\n"
                 for item in list {
                     let result = item.problem.isEmpty ? "HTTP \(item.status)" : item.problem
                     let words = [
-                        Times.text(item.at), item.eventID, item.type, item.caseID,
+                        Times.text(item.at), item.eventID, item.type, item.caseID, item.customerID,
                         "attempt \(item.attempt)", result,
                     ]
                     text += words.filter { !$0.isEmpty }.joined(separator: "  ") + "\n"
@@ -82,10 +87,30 @@ struct WebhookCommand: AsyncParsableCommand {
         }
     }
 
+    struct Resend: SessionCommand {
+        static let configuration = CommandConfiguration(
+            commandName: "resend",
+            abstract: "Send an event that is set aside once more."
+        )
+
+        @Argument(help: "The webhook's name.") var name: String
+        @Argument(help: "The event's id, from \"webhook deliveries\".") var event: String
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            let sent = try await session.client.webhooks.resend(event, of: name)
+            if let problem = sent.delivery?.problem, !problem.isEmpty {
+                throw Failure(.refused, "\(event) failed again: \(problem)")
+            }
+            let result = sent.delivery == nil ? "is outdated, so it was not sent" : "arrived"
+            try session.show(sent.json, "\(event) \(result)\n")
+        }
+    }
+
     struct Skip: SessionCommand {
         static let configuration = CommandConfiguration(
             commandName: "skip",
-            abstract: "Give up on a failing event, so that those behind it are sent."
+            abstract: "Give up on an event that fails or is set aside. It will never be sent."
         )
 
         @Argument(help: "The webhook's name.") var name: String
@@ -106,7 +131,7 @@ private struct WebhookOptions: EntryOptions {
     @Option(help: "The receiver, as https://crm.example.com/events.")
     var url: String?
 
-    @Option(help: "Send only the cases that this account may see, and not its own changes.")
+    @Option(help: "Send only what this user may see, and not its own changes.")
     var account: String?
 
     @Option(
@@ -115,8 +140,22 @@ private struct WebhookOptions: EntryOptions {
     )
     var event: [String] = []
 
-    @Flag(inversion: .prefixedNo, help: "Send only one line of text, for a chat room.")
-    var textOnly: Bool?
+    @Option(
+        help:
+            "json for the whole event, text for a chat room such as Slack, or teams. Default: json.",
+        transform: WebhookFormat.parse
+    )
+    var format: WebhookFormat?
+
+    @Option(help: "A header for every request, such as Authorization. An empty name removes it.")
+    var headerName: String?
+
+    @Option(
+        name: .customLong("header-value-file"),
+        help: "A file with the header's value, or - for standard input.",
+        transform: { try Files.secret(in: $0) }
+    )
+    var headerValue: String?
 
     @Flag(inversion: .prefixedNo, help: "Send nothing for now. Events wait.")
     var paused: Bool?
@@ -125,7 +164,9 @@ private struct WebhookOptions: EntryOptions {
         if let url { entry.url = url }
         if let account { entry.principal = account }
         if !event.isEmpty { entry.events = event.given }
-        if let textOnly { entry.textOnly = textOnly }
+        if let format { entry.format = format }
+        if let headerName { entry.headerName = headerName }
+        if let headerValue { entry.headerValue = headerValue }
         if let paused { entry.paused = paused }
     }
 
@@ -138,7 +179,10 @@ private struct WebhookOptions: EntryOptions {
     static func list(_ session: Session) async throws {
         try session.show(
             try await session.client.webhooks.list(),
-            columns: ["name", "url", "account", "events", "paused", "problem"]
+            columns: [
+                "name", "url", "account", "events", "format", "paused", "set_aside_count",
+                "problem",
+            ]
         )
     }
 

@@ -154,7 +154,7 @@ struct LaterChanges {
             let later = isDirectoryLost ? nil : (directory ?? restored).webhook(webhook.name)
             guard !webhook.isPaused else { return nil }
             if let later, !later.isPaused, later.url == webhook.url, later.secret == webhook.secret,
-                later.principal == webhook.principal
+                later.principal == webhook.principal, later.headerValue == webhook.headerValue
             {
                 return nil
             }

@@ -2297,26 +2297,31 @@ package struct StaffNotification: Hashable, Sendable, ProtoMessage {
 }
 
 /// Finds the next change that a webhook wants.
-package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage {
+package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package struct Answer: Hashable, Sendable, ProtoMessage {
         /// The event's position, or without an event the last one that was examined.
         package var position: UInt64
         /// True if the feed goes on after `position`.
         package var hasMore: Bool
-        /// Without its ID, text and URL.
+        /// Without the parts that need the directory or other shards.
         package var event: WebhookEvent?
+        /// The ID of the event's case or profile.
+        package var subject: String
 
         package init(
             position: UInt64 = 0,
             hasMore: Bool = false,
-            event: WebhookEvent? = nil
+            event: WebhookEvent? = nil,
+            subject: String = ""
         ) {
             self.position = position
             self.hasMore = hasMore
             self.event = event
+            self.subject = subject
         }
 
         package func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(4, self.subject)
             writer.optional(3, self.event)
             writer.plain(2, self.hasMore)
             writer.plain(1, self.position)
@@ -2326,41 +2331,141 @@ package struct ReadWebhookEvent: Hashable, Sendable, ProtoMessage {
             self.position = try reader.plain(1)
             self.hasMore = try reader.plain(2)
             self.event = try reader.optional(3)
+            self.subject = try reader.plain(4)
+        }
+
+        package static func == (left: Self, right: Self) -> Bool {
+            guard left.position == right.position else { return false }
+            guard left.hasMore == right.hasMore else { return false }
+            guard left.event == right.event else { return false }
+            guard left.subject.hasSameBytes(as: right.subject) else { return false }
+            return true
         }
     }
 
-    package var caller: Actor
+    struct Fields: Hashable, Sendable {
+        internal var caller: Actor
+        internal var after: UInt64
+        internal var events: [String]
+        internal var isForPeople: Bool
+        internal var held: String
+        internal var heldThrough: UInt64
+        internal var skipsHeld: Bool
+        internal var isResend: Bool
+
+        internal init(
+            caller: Actor,
+            after: UInt64 = 0,
+            events: [String] = [],
+            isForPeople: Bool = false,
+            held: String = "",
+            heldThrough: UInt64 = 0,
+            skipsHeld: Bool = false,
+            isResend: Bool = false
+        ) {
+            self.caller = caller
+            self.after = after
+            self.events = events
+            self.isForPeople = isForPeople
+            self.held = held
+            self.heldThrough = heldThrough
+            self.skipsHeld = skipsHeld
+            self.isResend = isResend
+        }
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(8, self.isResend)
+            writer.plain(7, self.skipsHeld)
+            writer.plain(6, self.heldThrough)
+            writer.plain(5, self.held)
+            writer.plain(4, self.isForPeople)
+            writer.repeated(3, self.events)
+            writer.plain(2, self.after)
+            writer.plain(1, self.caller)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.caller = try reader.plain(1)
+            self.after = try reader.plain(2)
+            self.events = try reader.repeated(3)
+            self.isForPeople = try reader.plain(4)
+            self.held = try reader.plain(5)
+            self.heldThrough = try reader.plain(6)
+            self.skipsHeld = try reader.plain(7)
+            self.isResend = try reader.plain(8)
+        }
+
+        internal static func == (left: Self, right: Self) -> Bool {
+            guard left.caller == right.caller else { return false }
+            guard left.after == right.after else { return false }
+            guard left.events.hasSameBytes(as: right.events) else { return false }
+            guard left.isForPeople == right.isForPeople else { return false }
+            guard left.held.hasSameBytes(as: right.held) else { return false }
+            guard left.heldThrough == right.heldThrough else { return false }
+            guard left.skipsHeld == right.skipsHeld else { return false }
+            guard left.isResend == right.isResend else { return false }
+            return true
+        }
+    }
+
+    var box: Box<Fields>
+
+    package var caller: Actor {
+        get { box.value.caller }
+        _modify { Box.makeUnique(&box); yield &box.value.caller }
+    }
     /// A position of the feed.
-    package var after: UInt64
+    package var after: UInt64 {
+        get { box.value.after }
+        _modify { Box.makeUnique(&box); yield &box.value.after }
+    }
     /// See `v1.Webhook.events`.
-    package var events: [String]
+    package var events: [String] {
+        get { box.value.events }
+        _modify { Box.makeUnique(&box); yield &box.value.events }
+    }
+    /// True for a chat room, which gets no changes that only keep a copy exact.
+    package var isForPeople: Bool {
+        get { box.value.isForPeople }
+        _modify { Box.makeUnique(&box); yield &box.value.isForPeople }
+    }
+    /// The ID of a case or profile whose events are refused. See `WebhookOvertake`.
+    package var held: String {
+        get { box.value.held }
+        _modify { Box.makeUnique(&box); yield &box.value.held }
+    }
+    /// Up to this position, only the events of `held` count.
+    package var heldThrough: UInt64 {
+        get { box.value.heldThrough }
+        _modify { Box.makeUnique(&box); yield &box.value.heldThrough }
+    }
+    /// If true, the events of `held` don't count instead.
+    package var skipsHeld: Bool {
+        get { box.value.skipsHeld }
+        _modify { Box.makeUnique(&box); yield &box.value.skipsHeld }
+    }
+    /// If true, only the next position is examined, for an event that is sent out of order.
+    package var isResend: Bool {
+        get { box.value.isResend }
+        _modify { Box.makeUnique(&box); yield &box.value.isResend }
+    }
 
     package init(
         caller: Actor,
         after: UInt64 = 0,
-        events: [String] = []
+        events: [String] = [],
+        isForPeople: Bool = false,
+        held: String = "",
+        heldThrough: UInt64 = 0,
+        skipsHeld: Bool = false,
+        isResend: Bool = false
     ) {
-        self.caller = caller
-        self.after = after
-        self.events = events
+        box = Box(Fields(caller: caller, after: after, events: events, isForPeople: isForPeople, held: held, heldThrough: heldThrough, skipsHeld: skipsHeld, isResend: isResend))
     }
 
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(3, self.events)
-        writer.plain(2, self.after)
-        writer.plain(1, self.caller)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.caller = try reader.plain(1)
-        self.after = try reader.plain(2)
-        self.events = try reader.repeated(3)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.caller == right.caller else { return false }
-        guard left.after == right.after else { return false }
-        guard left.events.hasSameBytes(as: right.events) else { return false }
-        return true
-    }
+    package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 }

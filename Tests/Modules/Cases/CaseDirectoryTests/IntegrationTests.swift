@@ -47,6 +47,29 @@ import Testing
         #expect(positions == [5, 6] && cluster.state.webhookProblems.isEmpty)
     }
 
+    @Test mutating func aSetAsideEventIsStoredOnceAndLeavesForGood() throws {
+        let refused = WebhookDelivery(eventID: "evt_1_1_6", attempt: 3, problem: "no")
+        var report = WebhookProgress(incarnation: 1, positions: [5, 6])
+        report.setAside = [refused]
+        cluster.must(.advanceWebhook("crm", report), .advanceWebhook("crm", report))
+        #expect(cluster.state.webhook("crm")?.progress.setAside == [refused])
+        #expect(cluster.state.webhookProblems.map(\.kind) == [.webhookSetAside])
+        #expect(try cluster.reloaded() == cluster.state)
+        cluster.must(.skipEvent("evt_1_1_6", webhook: "crm"), .advanceWebhook("crm", report))
+        #expect(positions == [5, 6] && cluster.state.webhookProblems.isEmpty)
+    }
+
+    @Test mutating func aRestoreDropsTheSetAsideEventsThatItHasLost() {
+        var report = WebhookProgress(incarnation: 1, positions: [6, 6])
+        report.setAside = ["evt_1_0_6", "evt_1_1_6"].map { WebhookDelivery(eventID: $0) }
+        cluster.must(
+            .advanceWebhook("crm", report),
+            .beginIncarnation(2),
+            .advanceWebhook("crm", .init(incarnation: 2, positions: [5, 6]))
+        )
+        #expect(cluster.state.webhook("crm")?.progress.setAside.map(\.eventID) == ["evt_1_1_6"])
+    }
+
     @Test mutating func theRemovalOfAWebhooksAccountIsAProblem() {
         cluster.must(.removePrincipal(PrincipalID("eva")))
         #expect(cluster.state.webhookProblems.count == 1)

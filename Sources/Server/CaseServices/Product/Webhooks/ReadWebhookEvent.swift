@@ -1,10 +1,7 @@
 import CaseAPI
-import CaseDirectory
-import CaseLabels
 import CaseModel
 import CaseStore
 import Primitives
-import Translations
 
 /// Each attempt reads its event anew, so nothing is sent that has been erased or redacted since.
 extension ReadWebhookEvent: ShardQuery {
@@ -14,50 +11,91 @@ extension ReadWebhookEvent: ShardQuery {
     func read(_ shard: ShardReader) throws -> Answer {
         let last = try shard.state().feedPosition
         var position = after
-        for size in Self.pageSizes where position < last {
+        for size in isResend ? [1] : Self.pageSizes where position < last {
             for item in try shard.changes(after: position, limit: size) {
                 position = item.position
-                guard let event = try event(for: item, in: shard) else { continue }
-                return Answer(position: position, hasMore: position < last, event: event)
+                let subject =
+                    item.profile.map { KnownCustomer.id(of: $0.id) } ?? item.caseID.description
+                let counts = subject == held ? !skipsHeld : position > heldThrough
+                guard counts, let change = try self.change(for: item, in: shard),
+                    let type = change.firstType(among: events)
+                else { continue }
+                var event = WebhookEvent()
+                (event.type, event.timestampMs, event.data) = (type, item.at.rawValue, change)
+                return Answer(
+                    position: position,
+                    hasMore: position < last,
+                    event: event,
+                    subject: subject
+                )
             }
         }
-        return Answer(position: position, hasMore: position < last, event: nil)
+        return Answer(position: position, hasMore: position < last, event: nil, subject: "")
     }
 
-    private func event(for item: FeedItem, in shard: ShardReader) throws -> WebhookEvent? {
-        var event = WebhookEvent()
-        event.timestamp = item.at.description
-        (event.data.caseIDText, event.data.version) = (item.caseID.description, item.version)
-        event.data.number = try shard.number(of: item.caseID) ?? .zero
-        func typed(_ types: [WebhookEventType]) -> Bool {
-            event.data.types = types.map(\.rawValue)
-            event.type = event.data.types.first { events.isEmpty || events.contains($0) } ?? ""
-            return !event.type.isEmpty
-        }
+    /// Returns nil if the caller may not see the change, or has made it.
+    private func change(for item: FeedItem, in shard: ShardReader) throws -> WebhookChange? {
+        if let row = item.profile { return try profileChange(for: row, in: shard) }
+        var change = WebhookChange()
+        (change.caseIDText, change.version) = (item.caseID.description, item.version)
+        change.number = try shard.number(of: item.caseID) ?? .zero
         func isShown(_ outline: CaseOutline?) -> Bool {
             outline?.status != .deleted && outline?.isVisible(to: caller, as: item.caseID) == true
         }
         // The receiver may have a copy from a time when its account saw the case.
-        if item.action == .erase { return typed([.erased]) ? event : nil }
-        guard item.by != caller.id || item.role == .requester,
-            ![.markRead, .delivered].contains(item.action)
-        else { return nil }
+        if item.action == .erase { return change.typed([.erased]) }
+        // A message that an integration hands in is stored as the customer's.
+        let isOwn = item.via == caller.id || item.by == caller.id && item.role != .requester
+        guard !isOwn else { return nil }
+        if isForPeople, item.action == .markRead || item.action == .delivered { return nil }
         guard isShown(item.after) else {
-            return isShown(item.before) && typed([.removed]) ? event : nil
+            guard isShown(item.before) else { return nil }
+            // The event that brought the case back has been sent since, and must stay the last word.
+            if isResend, isShown(try shard.outline(of: item.caseID)) { return nil }
+            return change.typed([.removed])
         }
         guard let record = try shard.record(item.caseID), !record.isErased,
-            CaseMachine.maySee(caller, record)
+            CaseMachine.maySee(caller, record), !isResend || record.status != .deleted
         else { return nil }
-        let entries = try entries(of: item, record, in: shard)
-        guard typed(Self.types(of: item, entries)) else { return nil }
-        (event.data.action, event.data.actor) = (item.action.label, item.by.rawValue)
-        (event.data.status, event.data.entries) = (item.after.status, entries)
-        event.data.record = try GetCase(caller: caller, id: item.caseID, request: .init()).answer(
+        change.entries = try entries(of: item, record, in: shard)
+        (change.action, change.actor) = (item.action.label, (item.via ?? item.by).rawValue)
+        change.status = item.after.status
+        let own = item.firstEntry..<item.firstEntry + UInt64(item.entryCount)
+        let events = try shard.events(of: item.caseID, numbered: own) ?? []
+        if item.version > 1 {
+            change.previous = try PreviousValues(before: item, events, of: record, in: shard)
+        }
+        for case .mergedInto(let target) in events { change.mergedInto = target.description }
+        change = change.typed(Self.types(of: item, events, change))
+        guard change.firstType(among: self.events) != nil else { return nil }
+        change.record = try GetCase(caller: caller, id: item.caseID, request: .init()).answer(
             about: record,
             in: shard
         )
-        event.data.record?.actions = []
-        return event
+        change.record?.actions = []
+        return change
+    }
+
+    /// `WebhookSender` adds the profile, because only all shards together know which one counts.
+    private func profileChange(
+        for row: ProfileFeedRow,
+        in shard: ShardReader
+    ) throws -> WebhookChange? {
+        guard caller.role.keepsProfiles || caller.role == .reviewer else { return nil }
+        var change = WebhookChange()
+        change.version = row.version
+        change.customer = WebhookCustomer.with { $0.id = KnownCustomer.id(of: row.id) }
+        if row.isErasure { return change.typed([.customerErased]) }
+        guard row.by != caller.id, let profile = try shard.profile(row.id) else { return nil }
+        change.actor = row.by.rawValue
+        if row.version > 1 { change.previous = PreviousValues(before: row.version, of: profile) }
+        guard row.isMerge else { return change.typed([.customerUpdated]) }
+        let added = profile.history.first {
+            $0.version == row.version && $0.field == ProfileEvent.Subject.merge.rawValue
+                && $0.to != ProfileEvent.erased
+        }
+        change.mergedFrom = row.merged.map { KnownCustomer.id(of: $0) } ?? added?.to ?? ""
+        return change.typed([.customerMerged, .customerUpdated])
     }
 
     private func entries(
@@ -66,11 +104,9 @@ extension ReadWebhookEvent: ShardQuery {
         in shard: ShardReader
     ) throws -> [CaseEntry] {
         guard item.entryCount > 0 else { return [] }
-        let page = HistoryRequest.with {
-            ($0.afterEntry, $0.pageSize) = (
-                item.firstEntry - 1, min(item.entryCount, UInt32(CasesService.pageMax))
-            )
-        }
+        var page = HistoryRequest()
+        page.afterEntry = item.firstEntry - 1
+        page.pageSize = min(item.entryCount, UInt32(CasesService.pageMax))
         return try GetHistory(caller: caller, id: item.caseID, request: page).answer(
             about: record,
             in: shard
@@ -78,62 +114,52 @@ extension ReadWebhookEvent: ShardQuery {
         .entries.filter { $0.version == item.version }
     }
 
-    private static func types(of item: FeedItem, _ entries: [CaseEntry]) -> [WebhookEventType] {
+    private static func types(
+        of item: FeedItem,
+        _ events: [CaseEvent],
+        _ change: WebhookChange
+    ) -> [WebhookEventType] {
         var found: Set<WebhookEventType> = item.version == 1 ? [.created] : []
-        for entry in entries {
+        for entry in change.entries {
             switch entry.kind {
-            case .comment where entry.role?.isStaff == true: found.insert(.agentReplied)
-            case .comment where entry.role != .system: found.insert(.customerReplied)
+            case .comment where entry.author.type == .customer: found.insert(.customerReplied)
+            case .comment where entry.author.type == .thirdParty: found.insert(.thirdPartyReplied)
+            case .comment where entry.author.type != .system: found.insert(.agentReplied)
             case .note: found.insert(.noteAdded)
             case .survey: found.insert(.rated)
             default: break
             }
         }
-        if let before = item.before {
-            if before.status != item.after.status { found.insert(.statusChanged) }
-            if before.status != .resolved, item.after.status == .resolved {
-                found.insert(.resolved)
-            }
-            if before.owner != item.after.owner || before.queue != item.after.queue {
-                found.insert(.assigned)
-            }
+        for case .serviceLevel(_, let isLate) in events where isLate { found.insert(.slaBreached) }
+        if !change.mergedInto.isEmpty { found.insert(.merged) }
+        if let before = item.before, before.status != item.after.status {
+            found.insert(.statusChanged)
+            if before.status != .deleted, item.after.status == .resolved { found.insert(.resolved) }
+            if before.status != .deleted, item.after.status == .closed { found.insert(.closed) }
         }
-        if found.isEmpty, !entries.isEmpty { found = [.updated] }
-        return WebhookEventType.allCases.filter(found.contains)
+        for key in change.previous?.keys ?? [] where key != "status" {
+            found.insert(key == "assignee" || key == "queue" ? .assigned : .updated)
+        }
+        return found.isEmpty ? [.updated] : WebhookEventType.allCases.filter(found.contains)
     }
 }
 
-extension WebhookEvent {
-    private static let titleScalarsMax = 120
-
-    /// Adds the parts that need the directory, which shards do not have.
-    mutating func finish(_ context: ServiceContext) {
-        let state = context.system.machine.state
-        let t = Language.named(state.settings.language) ?? .english
-        let kind = WebhookEventType(rawValue: type)
-        let headline = kind?.title(t) ?? type
-        text = "\(headline): \(data.number)"
-        guard var record = data.record else { return }
-        var history = HistoryResponse.with { $0.entries = data.entries }
-        GetCase.finish(&record, for: .supervisor, context)
-        GetHistory.finish(&history, for: .supervisor, context)
-        (data.record, data.entries) = (record, history.entries)
-        let desk = state.settings.deskAddress
-        if !desk.isEmpty { data.url = "\(desk)/desk/mine/\(data.caseIDText)" }
-        let status = kind == .statusChanged ? data.status.map { " (\(t.word(for: $0)))" } : nil
-        let link = desk.isEmpty ? "" : " \(data.url)"
-        text = "\(headline)\(status ?? ""): “\(Self.inert(record.title))” \(data.number)\(link)"
+extension WebhookChange {
+    func typed(_ types: [WebhookEventType]) -> WebhookChange {
+        var change = self
+        change.types = types.map(\.rawValue)
+        return change
     }
 
-    /// Customers write titles. In a chat room, one must not call everybody or disguise a link.
-    private static func inert(_ title: String) -> String {
-        let replacements: [Unicode.Scalar: String] = [
-            "<": "‹", ">": "›", "[": "(", "]": ")", "“": "'", "”": "'", "@": "@\u{200B}",
-        ]
-        let shown = title.unicodeScalars.prefix(titleScalarsMax).map {
-            replacements[$0]
-                ?? ($0.properties.isWhitespace || $0.properties.isBidiControl ? " " : String($0))
-        }
-        return shown.joined() + (title.unicodeScalars.count > titleScalarsMax ? "…" : "")
+    /// The type for a webhook with these `events`, or nil if it wants none that fits.
+    func firstType(among wanted: [String]) -> String? {
+        types.first { wanted.isEmpty || wanted.contains($0) }
+    }
+}
+
+extension ShardReader {
+    fileprivate func outline(of id: CaseID) throws -> CaseOutline? {
+        guard let record = try record(id) else { return nil }
+        return CaseOutline(record)
     }
 }

@@ -1,11 +1,11 @@
 import CCurl
 import CaseAPI
 import CaseDirectory
-import CaseJSON
 import Curl
 import FoundationEssentials
 import Primitives
 import Synchronization
+import Translations
 
 /// Signs and sends events. Source: standardwebhooks.com, version 1.0.0.
 struct WebhookClient: Sendable {
@@ -40,37 +40,35 @@ struct WebhookClient: Sendable {
         secretPrefix + Data(ServiceContext.randomBytes(32)).base64EncodedString()
     }
 
-    /// Makes one attempt.
+    /// Makes one attempt. `last` is the same event's attempt before, if it had one.
     func send(
         _ event: WebhookEvent,
         to webhook: WebhookRecord,
-        attempt: UInt32
+        after last: WebhookDelivery? = nil
     ) async -> WebhookDelivery {
-        var delivery = WebhookDelivery(
-            eventID: event.id,
-            type: event.type,
-            caseID: event.data.caseIDText,
-            attempt: attempt,
-            caseNumber: event.data.number
-        )
-        let shown = webhook.isTextOnly ? .with { $0.text = event.text } : event
-        let body = shown.json.bytes
+        let data = event.data ?? WebhookChange()
+        var delivery = WebhookDelivery(eventID: event.id, type: event.type, caseID: data.caseIDText)
+        (delivery.caseNumber, delivery.attempt) = (data.number, (last?.attempt ?? 0) + 1)
+        delivery.refusals = last?.refusals ?? 0
+        // A case's customer may be named by an email address, which no erasure would reach here.
+        if data.caseIDText.isEmpty { delivery.customerID = data.customer?.id ?? "" }
+        let language = accounts.context.system.machine.state.settings.language
+        let body = event.body(as: webhook.format, Language.named(language) ?? .english)
         let verdicts = Verdicts()
         do {
             var request = request(to: webhook.url, body, verdicts)
-            request.headers = Self.headers(
-                event.id,
-                body,
-                secret: try await accounts.open(webhook.secret)
-            )
+            request.headers = try await headers(event.id, body, for: webhook)
             let status = try await connections.send(request).status
-            // Otherwise any customer could hold up a shard's events with one long message.
-            if status == 413, event.data.record != nil {
-                var short = event
-                (short.data.record, short.data.entries, short.data.truncated) = (nil, [], true)
-                return await send(short, to: webhook, attempt: attempt)
+            // Otherwise any customer could have an event set aside with one long message.
+            if status == 413, webhook.format == .json, data.record != nil || data.profile != nil {
+                var (short, rest) = (event, data)
+                (rest.record, rest.entries, rest.profile, rest.previous) = (nil, [], nil, nil)
+                rest.truncated = true
+                short.data = rest
+                return await send(short, to: webhook, after: last)
             }
             delivery.status = UInt32(clamping: status)
+            if delivery.isRefusal { delivery.refusals += 1 }
             if status / 100 != 2 {
                 delivery.problem =
                     "the receiver answered with HTTP \(status)"
@@ -79,7 +77,8 @@ struct WebhookClient: Sendable {
         } catch let error as EndpointError {
             delivery.problem = verdicts.refusal.map { "the URL \($0)" } ?? error.description
         } catch {
-            delivery.problem = "no running node can decrypt the signing secret: replace it"
+            delivery.problem =
+                "no running node can decrypt the signing secret or the header's value: replace them"
         }
         delivery.at = accounts.context.clock.now().rawValue
         return delivery
@@ -119,17 +118,28 @@ struct WebhookClient: Sendable {
         }
     }
 
-    private static func headers(_ id: String, _ body: [UInt8], secret: String) -> [String] {
+    private func headers(
+        _ id: String,
+        _ body: [UInt8],
+        for webhook: WebhookRecord
+    ) async throws -> [String] {
         // The receiver compares with its machine's clock, from which the cluster's may differ.
         let seconds = Int(Date().timeIntervalSince1970)
-        let key = Data(base64Encoded: String(secret.dropFirst(secretPrefix.count))) ?? Data()
-        let signature = SHA256Digest(
-            authenticating: "\(id).\(seconds).".utf8 + body,
-            key: Array(key)
-        )
-        return [
+        let signed = Array("\(id).\(seconds).".utf8) + body
+        var signatures: [String] = []
+        for sealed in webhook.signingSecrets(at: accounts.context.clock.now()) {
+            let secret = try await accounts.open(sealed)
+            let key = Data(base64Encoded: String(secret.dropFirst(Self.secretPrefix.count)))
+            let signature = SHA256Digest(authenticating: signed, key: Array(key ?? Data()))
+            signatures.append("v1,\(Data(signature.bytes).base64EncodedString())")
+        }
+        var lines = [
             "user-agent: CaseCluster", "webhook-id: \(id)", "webhook-timestamp: \(seconds)",
-            "webhook-signature: v1,\(Data(signature.bytes).base64EncodedString())",
+            "webhook-signature: \(signatures.joined(separator: " "))",
         ]
+        guard !webhook.headerName.isEmpty else { return lines }
+        let value = try await accounts.open(webhook.headerValue)
+        lines.append("\(webhook.headerName): \(value)")
+        return lines
     }
 }

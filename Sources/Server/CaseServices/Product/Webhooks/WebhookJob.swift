@@ -21,6 +21,7 @@ actor WebhookJob: ShardListener {
         var schedule: WebhookSchedule
         var client: WebhookClient
         var webhook: WebhookRecord
+        let claims = WebhookSender.Claims()
 
         init(_ webhook: WebhookRecord, _ client: WebhookClient) {
             (schedule, self.client, self.webhook) = (
@@ -80,19 +81,25 @@ actor WebhookJob: ShardListener {
         isSending.store(!runs.isEmpty, ordering: .relaxed)
         guard !runs.isEmpty else { return }
         elsewhere.poll(while: { self.isWatching }, changed: { self.shardChanged($0) })
-        var changed = changedShards.withLock { exchange(&$0, with: []) }
-        if rereadAt <= .now {
-            (changed, rereadAt) = (Set(context.shards.indices), .now + Self.rereadInterval)
-        }
+        let changed = changedShards.withLock { exchange(&$0, with: []) }
+        let rereads = rereadAt <= .now
+        if rereads { rereadAt = .now + Self.rereadInterval }
         for webhook in webhooks {
             guard let run = runs[TextKey(webhook.name)] else { continue }
             update(run, to: webhook, state)
             run.schedule.changed(changed)
+            if rereads { run.schedule.reread() }
             guard !webhook.isPaused, let reader = state.reader(of: webhook) else { continue }
+            let sender = WebhookSender(
+                webhook: webhook,
+                reader: reader,
+                client: run.client,
+                claims: run.claims
+            )
             for step in run.schedule.begin(saved: webhook.progress, now: .now) {
                 stepCount += 1
                 steps[stepCount] = Task { [number = stepCount] in
-                    let outcome = await perform(step, of: webhook, as: reader, run.client)
+                    let outcome = await perform(step, with: sender)
                     run.schedule.end(step, outcome, now: .now)
                     steps[number] = nil
                     alarms.continuation.yield()
@@ -107,35 +114,26 @@ actor WebhookJob: ShardListener {
             run.client = WebhookClient(accounts)
             run.schedule.retryAtOnce()
         }
-        let test = webhook.progress.latest.first { $0.caseID.isEmpty && $0.problem.isEmpty }
+        let test = webhook.progress.latest.first { $0.source == nil && $0.problem.isEmpty }
         let isTested = test.map { !run.webhook.progress.latest.contains($0) } ?? false
+        let hasRoom = webhook.progress.setAside.count < run.webhook.progress.setAside.count
         run.webhook.progress = webhook.progress
-        if isTested || run.webhook != webhook { run.schedule.retryAtOnce() }
+        if isTested || hasRoom || run.webhook != webhook { run.schedule.retryAtOnce() }
         run.webhook = webhook
     }
 
     private nonisolated func perform(
         _ step: WebhookSchedule.Step,
-        of webhook: WebhookRecord,
-        as reader: Actor,
-        _ client: WebhookClient
+        with sender: WebhookSender
     ) async -> WebhookSchedule.Outcome {
-        let found: ReadWebhookEvent.Answer
         do {
-            let query = ReadWebhookEvent(caller: reader, after: step.after, events: webhook.events)
-            found = try await context.query(query, of: context.shards[step.shard])
+            return try await sender.perform(step)
+        } catch is WebhookSender.Busy {
+            return .unreadable
         } catch {
             log.notice("failed to read a webhook's next event", metadata: ["reason": "\(error)"])
             return .unreadable
         }
-        var delivery: WebhookDelivery?
-        if var event = found.event {
-            event.id = webhook.progress.eventID(shard: step.shard, position: found.position)
-            event.finish(context)
-            let attempts = step.failure.map { $0.eventID == event.id ? $0.attempt : 0 } ?? 0
-            delivery = await client.send(event, to: webhook, attempt: attempts + 1)
-        }
-        return .read(position: found.position, hasMore: found.hasMore, delivery: delivery)
     }
 
     private func save() async {
@@ -152,7 +150,8 @@ actor WebhookJob: ShardListener {
                 }
             }
             // Every node gets the keys now, because the node that made them may be the next to fail.
-            if state.webhooks.contains(where: { context.secretKeys.open($0.secret) == nil }) {
+            let sealed = state.webhooks.flatMap { [$0.secret, $0.headerValue] }
+            if sealed.contains(where: { context.secretKeys.open($0) == nil }) {
                 try await accounts.fetchKeys()
             }
         } catch {

@@ -31,10 +31,13 @@ final class WebhookService: Sendable {
         context.serveAdmin(&router, WebhooksMethods.test) { [self] request, _ in
             try await test(find(request.name))
         }
+        context.serveAdmin(&router, WebhooksMethods.resend) { [self] request, _ in
+            try await resend(request)
+        }
         context.serveAdmin(&router, WebhooksMethods.deliveries) { [self] request, _ in
             let (saved, ends) = (try find(request.name).progress, try await context.endsOfFeeds())
             return .with {
-                ($0.latest, $0.failing) = (saved.latest, saved.failing)
+                ($0.latest, $0.failing, $0.setAside) = (saved.latest, saved.failing, saved.setAside)
                 $0.waiting = zip(ends.positions, saved.positions).map { $0 - min($0, $1) }.reduce(
                     0,
                     +
@@ -97,15 +100,39 @@ final class WebhookService: Sendable {
             url: new.url,
             principal: new.principal,
             events: new.events,
-            isTextOnly: new.textOnly,
+            format: new.format ?? .json,
             isPaused: new.paused
         )
+        try setHeader(of: &record, to: new, replacing: known)
         if known == nil {
             record.secret = try context.secretKeys.seal(WebhookClient.newSecret())
             record.progress = try await context.endsOfFeeds()
         }
         let scope = try context.scope(actor, WebhooksMethods.put.path, request)
         return DirectoryReceipt(try await save(record, by: actor, scope, if: request.condition))
+    }
+
+    /// Encrypts a header's value, so that no log has it. `WebhookRecord.validate` checks the rest.
+    private func setHeader(
+        of record: inout WebhookRecord,
+        to new: Webhook,
+        replacing known: WebhookRecord?
+    ) throws {
+        record.headerName = new.headerName
+        guard !new.headerValue.isEmpty else { return }
+        guard new.headerValue.utf8.allSatisfy({ (0x20...0x7E).contains($0) }),
+            new.headerValue.contains(where: { $0 != " " })
+        else {
+            throw WireError.invalid("webhook.header_value", "takes one line of ASCII characters")
+        }
+        // Encrypting the same value again would make a change of a call that changes nothing.
+        if let known, record.mayKeepHeader(of: known),
+            context.secretKeys.open(known.headerValue) == new.headerValue
+        {
+            return
+        }
+        record.headerValue = try context.secretKeys.seal(new.headerValue)
+        record.headerUpdatedAt = context.clock.now()
     }
 
     private func save(
@@ -131,6 +158,9 @@ final class WebhookService: Sendable {
         let version = state.directoryVersion
         var webhook = try find(request.name)
         if request.renew {
+            // A secret whose key is lost can't go on signing. That loss is a reason to replace it.
+            let isReadable = (try? await accounts.open(webhook.secret)) != nil
+            webhook.formerSecret = isReadable ? webhook.secret : []
             webhook.secret = try context.secretKeys.seal(WebhookClient.newSecret())
             webhook.secretRenewedAt = context.clock.now()
             // The condition keeps this copy of the webhook from undoing another admin's change.
@@ -147,7 +177,7 @@ final class WebhookService: Sendable {
         }
     }
 
-    private func test(_ webhook: WebhookRecord) async throws -> TestWebhookResponse {
+    private func requireOpen() throws(WireError) {
         guard !state.isClosed else {
             throw WireError(
                 code: WireError.Code.failedPrecondition,
@@ -155,14 +185,39 @@ final class WebhookService: Sendable {
                 message: "a restored cluster sends nothing until it is opened"
             )
         }
+    }
+
+    private func resend(_ request: ResendEventRequest) async throws -> ResendEventResponse {
+        try await context.catchUpDirectory()
+        let (webhook, id) = (try find(request.name), try named(request.eventID, "event_id"))
+        try requireOpen()
+        guard let last = webhook.progress.setAside.first(where: { $0.eventID == id }) else {
+            throw WireError(
+                SystemRefusal.notFound(field: "event_id", id: "set-aside event with this ID")
+            )
+        }
+        guard let reader = state.reader(of: webhook) else {
+            throw WireError.invalid("name", "is a webhook whose user may read no cases")
+        }
+        let sender = WebhookSender(webhook: webhook, reader: reader, client: client.tests)
+        let delivery = try await sender.resend(last)
+        var report = WebhookProgress()
+        if let delivery { report.latest = [delivery] }
+        if delivery?.problem.isEmpty ?? true { report.settled = [id] }
+        try await context.proposeSystem(.advanceWebhook(webhook.name, report))
+        return .with { $0.delivery = delivery }
+    }
+
+    private func test(_ webhook: WebhookRecord) async throws -> TestWebhookResponse {
+        try requireOpen()
         let t = Language.named(state.settings.language) ?? .english
         let event = WebhookEvent.with {
             ($0.id, $0.type) = ("test_\(Hex.encode(ServiceContext.randomBytes(8)))", "webhook.test")
-            ($0.timestamp, $0.text) = (
-                context.clock.now().description, t("This is a test from your help desk.")
+            ($0.timestampMs, $0.text) = (
+                context.clock.now().rawValue, t("This is a test from your help desk.")
             )
         }
-        let delivery = await client.tests.send(event, to: webhook, attempt: 1)
+        let delivery = await client.tests.send(event, to: webhook)
         try await context.proposeSystem(
             .advanceWebhook(webhook.name, WebhookProgress(latest: [delivery]))
         )
@@ -174,7 +229,9 @@ extension WebhookRecord: PublishedItem {
     var message: Webhook {
         .with {
             ($0.name, $0.url, $0.principal, $0.events) = (name, url, principal, events)
-            ($0.textOnly, $0.paused, $0.lastSkipped) = (isTextOnly, isPaused, lastSkipped)
+            ($0.format, $0.paused, $0.lastSkipped) = (format, isPaused, lastSkipped)
+            ($0.headerName, $0.headerUpdatedAtMs) = (headerName, headerUpdatedAt.rawValue)
+            $0.setAsideCount = UInt32(progress.setAside.count)
             $0.secretRenewedAtMs = secretRenewedAt.rawValue
         }
     }

@@ -3,7 +3,7 @@ import CaseLabels
 import Translations
 import WebPages
 
-/// A webhook's failing events, its form, its signing secret and its latest deliveries.
+/// A webhook's failing and set-aside events, its form, its signing secret and its latest deliveries.
 struct WebhookPage {
     /// While a receiver is down, every shard has a failing event. They must not hide the form.
     private static let failingMax = 3
@@ -23,7 +23,7 @@ struct WebhookPage {
             webhook,
             title: webhook.name,
             remove: nil,
-            before: "\(state)\(failing)",
+            before: "\(state)\(failing)\(setAside)",
             after: #"\#(secret)\#(latest)<section class="apart">\#(remove)</section>"#
         )
         page.saved = data.url(nil, ["name": webhook.name, "saved": "yes"])
@@ -47,9 +47,9 @@ struct WebhookPage {
 
     private var secret: HTML {
         let replace = SettingsPage.confirmed(
-            t("Leaked secret"),
+            t("New secret"),
             t(
-                "The old secret stops working at once. Events that the receiver refuses wait until it has the new one."
+                "For one more day, events are signed with the old secret too. Give the receiver the new one before then, and at once if the old one has leaked."
             ),
             button(
                 t("Replace secret"),
@@ -91,17 +91,7 @@ struct WebhookPage {
         let table = Table(
             label: t("Failing events"),
             columns: columns + [.init(title: t("Actions"), isNumber: true, isTitleHidden: true)],
-            rows: events.prefix(Self.failingMax).map {
-                let skip = button(
-                    t("Skip this event"),
-                    "skip",
-                    ["event": $0.eventID],
-                    look: "danger"
-                )
-                return row($0) + [
-                    SettingsPage.confirmed(t("Skip"), t("It will never be sent."), skip)
-                ]
-            }
+            rows: events.prefix(Self.failingMax).map { row($0) + [skip($0)] }
         )
         let rest = events.count - Self.failingMax
         let more: HTML? = rest > 0 ? #"<p class="soft">\#(t("\(rest) more"))</p>"# : nil
@@ -109,6 +99,31 @@ struct WebhookPage {
             <section><h2>\(t("Failing events"))</h2>\
             <p class="soft">\(t("They are tried again at least once a minute, and later events wait behind them."))</p>\(table)\(more)</section>
             """
+    }
+
+    private func skip(_ delivery: WebhookDelivery) -> HTML {
+        let skip = button(t("Skip this event"), "skip", ["event": delivery.eventID], look: "danger")
+        return SettingsPage.confirmed(t("Skip"), t("It will never be sent."), skip)
+    }
+
+    private var setAside: HTML {
+        let events = data.deliveries.setAside
+        guard !events.isEmpty else { return .nothing }
+        let actions = [t("Resend"), t("Skip")].map {
+            Table.Column(title: $0, isNumber: true, isTitleHidden: true)
+        }
+        let table = Table(
+            label: t("Events set aside"),
+            columns: columns + actions,
+            rows: events.map { (event: WebhookDelivery) -> [HTML] in
+                row(event) + [button(t("Resend"), "resend", ["event": event.eventID]), skip(event)]
+            }
+        )
+        let words = t(
+            "The receiver refused these three times, but took later events. With 100 on this list, later events wait."
+        )
+        return
+            #"<section><h2>\#(t("Events set aside"))</h2><p class="soft">\#(words)</p>\#(table)</section>"#
     }
 
     private var latest: HTML {
@@ -128,7 +143,8 @@ struct WebhookPage {
 
     private func row(_ delivery: WebhookDelivery) -> [HTML] {
         let title = WebhookEventType(rawValue: delivery.type)?.title(t) ?? t("Test event")
-        let number = delivery.caseNumber == .zero ? "" : delivery.caseNumber.description
+        let number =
+            delivery.caseNumber == .zero ? delivery.customerID : delivery.caseNumber.description
         let ids = [number, delivery.eventID].filter { !$0.isEmpty }.joined(
             separator: " · "
         )

@@ -11,7 +11,7 @@ extension SettingsSection {
         in: .apps,
         title: Phrase("Webhooks"),
         summary: Phrase(
-            "A webhook tells another system, such as a CRM or a chat room, when a case changes."
+            "A webhook tells another system, such as a CRM or a chat room, when a case or a customer changes."
         ),
         WebhookPages.self
     )
@@ -47,10 +47,7 @@ struct WebhookPages: EntryPages {
         table(
             [t("Name"), t("Status"), t("URL")],
             webhooks.map { webhook in
-                let (look, state) =
-                    webhook.paused
-                    ? ("soft", t("Paused"))
-                    : webhook.problem.isEmpty ? ("fine", t("On")) : ("late", t("Failing"))
+                let (look, state) = status(of: webhook)
                 return [
                     link(webhook.name, .webhooks, webhook.name),
                     #"<span class="\#(look)">\#(state)</span>"#,
@@ -59,6 +56,12 @@ struct WebhookPages: EntryPages {
             },
             empty: t("There are no webhooks yet.")
         ).html
+    }
+
+    private func status(of webhook: Webhook) -> (look: String, words: String) {
+        if webhook.paused { return ("soft", t("Paused")) }
+        if !webhook.problem.isEmpty { return ("late", t("Failing")) }
+        return webhook.setAsideCount > 0 ? ("late", t("Events set aside")) : ("fine", t("On"))
     }
 
     func page(of webhook: Webhook) -> EditPage<Webhook> {
@@ -84,7 +87,8 @@ struct WebhookPages: EntryPages {
                 .init(
                     properties: webhook == nil
                         ? [name] + webhookProperties : webhookProperties + [paused]
-                )
+                ),
+                .init(title: t("Authentication header"), properties: headerProperties(of: webhook)),
             ],
             finish: { $1.rejectDuplicate($0.name, was: webhook?.name, among: webhooks.map(\.name)) }
         )
@@ -113,6 +117,7 @@ struct WebhookPages: EntryPages {
                         "This is not a public address. To allow private networks, open Settings → Security."
                     )
             ),
+            formatProperty,
             Property(
                 "events",
                 t("Events"),
@@ -126,16 +131,53 @@ struct WebhookPages: EntryPages {
                 Choice(options: [("", t("None: all cases, and everybody's changes"))] + accounts),
                 \.principal,
                 hint: t(
-                    "Only the cases that it may see are sent, and not its own changes. Choose the account of the receiver's API token, if it has one."
+                    "Only the cases and customers that it may see are sent, and not its own changes. Choose the account of the receiver's API token, if it has one."
                 )
             ),
+        ]
+    }
+
+    private var formatProperty: Property<Webhook> {
+        let options: [Field.Option] = [
+            (WebhookFormat.json.label, t("The whole event, for a CRM or your own code")),
+            (WebhookFormat.text.label, t("One line, for Slack, Mattermost or Google Chat")),
+            (WebhookFormat.teams.label, t("A card, for Microsoft Teams")),
+        ]
+        return Property(
+            name: "format",
+            label: t("Format"),
+            control: Choice(options: options, hasNames: false),
+            hint: t("The whole event has the case, its new messages and internal notes."),
+            read: { ($0.format ?? .json).label },
+            write: { $0.format = WebhookFormat(label: $1) }
+        )
+    }
+
+    private func headerProperties(of webhook: Webhook?) -> [Property<Webhook>] {
+        let isSet = webhook?.headerName.isEmpty == false
+        return [
             Property(
-                "text-only",
-                t("Send only one line of text, for a chat room"),
-                \.textOnly,
-                hint: t(
-                    "Otherwise the receiver gets the case, its new messages and internal notes."
-                )
+                "header-name",
+                t("Header name"),
+                TextControl(bytesMax: RequestLimits.slugBytesMax),
+                \.headerName,
+                hint: t("Only if the receiver wants one, such as \("Authorization")."),
+                refusals: [.invalid: t("Enter a name such as \("Authorization").")]
+            ),
+            Property(
+                "header-value",
+                t("Header value"),
+                HeaderValueControl(),
+                \.headerValue,
+                hint: isSet
+                    ? t("A value is saved. Leave this empty to keep it.")
+                    : t("It is stored encrypted, and never shown again."),
+                apiNames: ["header_updated_at"],
+                refusals: [
+                    .invalid: t(
+                        "Enter the value, in ASCII characters. A new name or host needs it again."
+                    )
+                ]
             ),
         ]
     }
@@ -185,9 +227,23 @@ struct WebhookPages: EntryPages {
             )
             return SettingsPage.secret(secret, t("Signing secret"), copy: t("Copy secret"), t)
         }
-        addStep(routes, "/skip") { page, calls, form in
+        addStep(routes, "/resend") { page, calls, form in
             let (t, event) = (calls.t, form["event"])
-            guard page.data.deliveries.failing.contains(where: { $0.eventID == event }) else {
+            guard page.data.deliveries.setAside.contains(where: { $0.eventID == event }) else {
+                return SettingsPage.success(t("The event is no longer set aside."))
+            }
+            let api = calls.client.webhooks
+            let sent = try await api.resend(event, of: page.webhook.name, options: calls.options)
+            guard let delivery = sent.delivery else {
+                return SettingsPage.success(t("The event is outdated, so it was not sent."))
+            }
+            return delivery.problem.isEmpty
+                ? SettingsPage.success(t("The event arrived."))
+                : SettingsPage.failure(t("The event failed again."), because: delivery.problem)
+        }
+        addStep(routes, "/skip") { page, calls, form in
+            let (t, event, found) = (calls.t, form["event"], page.data.deliveries)
+            guard (found.failing + found.setAside).contains(where: { $0.eventID == event }) else {
                 return SettingsPage.success(t("The event is no longer failing."))
             }
             try await calls.client.webhooks.skip(
@@ -222,6 +278,18 @@ struct WebhookPages: EntryPages {
             return Response(try after.namedPage().html(notice: notice), after: error)
         }
     }
+}
+
+/// A password field, which no page fills in.
+private struct HeaderValueControl: Control {
+    func html(_ field: Field) -> HTML {
+        var field = field
+        (field.kind, field.attributes) = (.line("password"), #"autocomplete="new-password""#)
+        return field.html
+    }
+
+    /// The audit log has only the time at which the value was set.
+    func words(for stored: String, _ t: Language) -> String { stored.isEmpty ? "" : "•••" }
 }
 
 extension Webhook: SettingsEntry {
