@@ -34,7 +34,7 @@ class Api:
         return answer
 
     def create(self, **fields):
-        return self("Cases/Create", **{"requester": {"address": "ann@kund.example"}, "message": "It is dark."} | fields)["caseId"]
+        return self("Cases/Create", **{"requester": {"email": "ann@kund.example"}, "message": "It is dark."} | fields)["id"]
 
 
 class Schemas:
@@ -74,6 +74,7 @@ class Receiver(http.server.ThreadingHTTPServer):
                 except standardwebhooks.WebhookVerificationError:
                     receiver.unverified, status = receiver.unverified + 1, 401
             if status == 200:
+                receiver.authorization = self.headers["Authorization"]
                 receiver.events.append(receiver.keep(event | {"header": self.headers["webhook-id"], "arrived": time.time()}))
             self.close_connection = status is None
             if status:
@@ -83,6 +84,7 @@ class Receiver(http.server.ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.url = f"http://127.0.0.1:{self.server_port}/hidden-path"
         self.events, self.unverified, self.answer, self.keep = [], 0, lambda _: 200, lambda event: event
+        self.authorization = None
         if name:
             admin = Api(cluster, "admin")
             admin("Cluster/SetSetting", name="private-webhooks", value="on")
@@ -95,5 +97,5 @@ class Receiver(http.server.ThreadingHTTPServer):
 
     def through(self, kind, case):
         """Waits for an event, and returns all that have arrived."""
-        until(f"{kind} arrives", lambda: any((event["type"], event.get("data", {}).get("caseId")) == (kind, case) for event in self.events))
+        until(f"{kind} arrives", lambda: any(event["type"] == kind and event["data"]["case_id"] == case for event in self.events))
         return self.events
