@@ -127,6 +127,18 @@ def test_typed_text_is_kept(floor, outbox):
     eva.page.wait_for_url("**/desk/mine/*")
     eva.page.goto(f"{node.address}/new")
     expect(eva.page.locator("main [name=text]")).to_have_value("")
+    # The session ends while she writes.
+    case, _ = floor.open("A late matter")
+    field.fill("Careful words")
+    eva.context.clear_cookies()
+    eva.page.reload()
+    eva.page.wait_for_url("**/signin*")
+    eva.page.goto("about:blank")
+    eva.page.goto(node.link("eva"))
+    eva.page.locator("button.primary").click()
+    eva.page.wait_for_url(lambda address: "signin" not in address)
+    eva.page.goto(f"{node.address}/desk/mine/{case}")
+    expect(field).to_have_value("Careful words")
 
 
 def test_a_list_keeps_its_scroll_position(floor):

@@ -160,6 +160,13 @@ def test_an_email_that_cannot_be_moved_is_copied_once(cluster, post):
     assert len(post.files("help", "Cases")) == before + 3
 
 
+def test_a_server_that_asks_for_the_clients_name_gets_it(cluster, post):
+    """Some providers open no folder before the command ID (RFC 2971)."""
+    reconfigure(post, "protocols =", "imap_id_log = *\nprotocols =")
+    connect(cluster, "help")
+    until("Dovecot logs the name", lambda: "name=CaseCluster" in (post.work / "log/dovecot.log").read_text())
+
+
 def test_an_email_that_kills_its_node_twice_is_refused(cluster, post):
     connect(cluster, "help")
     large = letter("Large", "Here.")

@@ -2,6 +2,7 @@
 import contextlib
 import http.client
 import os
+import resource
 import socket
 import struct
 import urllib.parse
@@ -94,6 +95,21 @@ def test_stalled_uploads_block_nobody_and_are_cut_off(cluster, ann):
     for connection in held:
         with connection, contextlib.suppress(ConnectionError):
             assert connection.recv(12) in (b"", b"HTTP/1.1 503")
+
+
+def test_a_strangers_unfinished_forms_keep_nobody_out(cluster, ann):
+    """There are more of them than the desk has connections, and more bytes than it has memory for."""
+    limit = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))
+    head = (b"POST /signin HTTP/1.1\r\nHost: x\r\nSec-Fetch-Site: same-origin\r\n"
+            b"Content-Type: application/x-www-form-urlencoded\r\nContent-Length: 1048000\r\n\r\ntoken=")
+    with contextlib.ExitStack() as held:
+        for number in range(4_200):
+            connection = held.enter_context(socket.create_connection(("127.0.0.1", cluster.port + DESK + 1), timeout=30))
+            with contextlib.suppress(ConnectionError):  # The node may refuse it.
+                connection.sendall(head + b"a" * 1_040_000 * (number < 100))
+        assert ann.upload(MIB)[0] == 200
+        assert ann.create() != ann.case
 
 
 def case_in(cluster, customer, shard=None):

@@ -10,6 +10,7 @@ import Testing
         ServiceLevel(.firstAnswer, .urgent, within: .seconds(100)),
         ServiceLevel(.nextAnswer, within: .seconds(2_000)),
         ServiceLevel(.solution, within: .seconds(5_000)),
+        ServiceLevel(.solution, .high, within: .seconds(3_000)),
     ])
 
     private var now = Fixture.now
@@ -77,6 +78,16 @@ import Testing
         #expect(throws: CaseRefusal.self) {
             try act(.serviceLevel(.answer), by: .system, after: 9_000)
         }
+    }
+
+    @Test mutating func aNewPriorityDoesNotCountTheTimeThatTheCustomerTook() throws {
+        try act(.create(Fixture.newCase()), by: .requester)
+        try act(.assignToMe, by: .owner)
+        try act(.requestInfo(question: "Which lamp?"), by: .owner)
+        try act(.comment(CaseMessage(text: "The red one.")), by: .requester, after: 9_000)
+        try act(.update(FieldUpdate(priority: .high)), by: .owner)
+        // Staff have had the case for three steps of ten seconds.
+        #expect(left(.solution) == 3_000 - 30)
     }
 
     /// A deadline that was marked `near` or `late` keeps that mark when its timer is paused. It

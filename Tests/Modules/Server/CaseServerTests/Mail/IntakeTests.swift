@@ -330,6 +330,41 @@ import Testing
         try await node.stop()
     }
 
+    /// Outlook quotes without marks, so answers between the quoted lines look like the quote.
+    @Test func answersBelowOutlooksHeaderBlockAreKept() async throws {
+        let node = try await RunningNode.start()
+        let channel = try await node.add("mailbox", .intake)
+        let supervisor = try await node.add("sanna", .supervisor)
+        let first = try await submit(node, mail("1@x", "We need lines."), channel)
+        let lines = [
+            "Hi Eva, see my answers below.", "", "From: Eva <help@example.com>",
+            "Sent: Thursday, 17 December 2026 10:12", "To: Rolf <rolf@example.com>",
+            "Subject: RE: The line", "", "1. Which address?", "Storgatan 5, Lund.",
+        ]
+        let answer = mail("2@x", answering: "1@x", lines.joined(separator: "\r\n"))
+        _ = try await submit(node, answer, channel)
+        let entry = try #require(try await history(node, first.caseIDText, supervisor).last)
+        #expect(entry.text.contains("Storgatan 5"))
+        try await node.stop()
+    }
+
+    @Test func repliesToAnEmailThatNeverArrivedMakeOneCase() async throws {
+        let node = try await RunningNode.start { $0.shardCount = 4 }
+        let channel = try await node.add("mailbox", .intake)
+        var ids: [String] = []
+        for name in ["ann", "ben"] {
+            let lines = [
+                "From: \(name)@example.net", "To: boss@example.net", "Cc: help@example.com",
+                "Subject: Re: The office moves", "Message-ID: <\(name)@x>",
+                "References: <root@x>", "", "Please move the line of \(name).",
+            ]
+            let reply = Data(lines.joined(separator: "\r\n").utf8)
+            ids.append(try await submit(node, reply, channel).caseIDText)
+        }
+        #expect(!ids[0].isEmpty && ids[0] == ids[1])
+        try await node.stop()
+    }
+
     @Test func twoMailsWithOneKeyAreTwoContacts() async throws {
         let node = try await RunningNode.start()
         let channel = try await node.add("mailbox", .intake)
