@@ -19,15 +19,15 @@ STORING_MODULES = ["CaseModel", "CaseDirectory", "CaseCoordinator"]
 # The clients' types whose Swift name differs from the protocol's, because that is taken or is not the glossary's word.
 SWIFT_NAMES = {
     "Channel": "CaseChannel", "ClockStep": "ClockJump", "Delivery": "PendingDelivery", "Entry": "CaseEntry",
-    "FigurePart": "StatisticsDimension", "Figures": "Statistics", "HelpCall": "SupervisorAlert", "Reply": "SavedReply",
+    "FigurePart": "StatisticsDimension", "Figures": "Statistics", "HelpCall": "SupervisorAlert",
 }
 # The same for the nodes' types and fields.
 NODE_NAMES = {
     "CaseFigures": "CaseStatistics", "DispatchPlace": "DispatchCursor", "FigureGroup": "StatisticsGroup", "FigureQuery": "StatisticsQuery",
     "FigureRow": "StatisticsRow", "HelpCall": "SupervisorAlertRecord", "Room": "Capacity",
-    "Letter": "OutboundMessage", "ReadLetter": "ReadOutboundMessage", "ServicePromise": "SLATarget", "Silence": "NoReplyWait", "SilenceRule": "NoReplyRule",
+    "Letter": "OutboundMessage", "ReadLetter": "ReadOutboundMessage", "Silence": "NoReplyWait", "SilenceRule": "NoReplyRule",
     "AssignmentFacts.room": "capacity", "CaseRecord.help_calls": "alerts", "CaseRecord.silence": "noReply",
-    "QueueMove.silence": "noReply", "QueueService.silence": "noReply", "ServiceLevel.promise": "target",
+    "QueueMove.silence": "noReply", "QueueService.silence": "noReply",
 }
 PB = descriptor_pb2.FieldDescriptorProto
 SCALARS = {

@@ -37,7 +37,7 @@ def test_shellcheck_accepts_the_scripts():
     run(TOOLS / "shellcheck", "--external-sources", "--exclude=SC2016", *SCRIPTS)
 
 
-@pytest.mark.parametrize("generator", ["swift_types", "swift_limits", "swift_actions", "json_table", "swift_client", "http_api"])
+@pytest.mark.parametrize("generator", ["swift_types", "swift_limits", "swift_actions", "json_table", "swift_items", "swift_client", "http_api"])
 def test_generated_code_is_up_to_date(generator):
     run(sys.executable, "-B", f"Protocol/Generator/{generator}.py", "--check")
 

@@ -50,10 +50,3 @@ extension CustomField {
         !text.isEmpty && text.utf8.allSatisfy { (0x30...0x39).contains($0) }
     }
 }
-
-extension [CustomField] {
-    /// The fields in the order in which the desk shows them.
-    public var byPosition: [CustomField] {
-        sorted { ($0.position, $0.name) < ($1.position, $1.name) }
-    }
-}

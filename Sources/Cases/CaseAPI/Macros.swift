@@ -33,6 +33,23 @@ public enum MacroStep: Hashable, Sendable {
     }
 }
 
+/// The changes that a macro makes to a case. ``SavedReply`` has the same fields, and explains them.
+public struct MacroSteps: Hashable, Sendable {
+    /// The tags to add.
+    public var addTags: [String] = []
+    /// The tags to remove.
+    public var removeTags: [String] = []
+    /// The new priority.
+    public var priority: Priority?
+    /// The queue to transfer the case to. Empty for none.
+    public var queue = ""
+    /// The new status.
+    public var status: CaseStatus?
+
+    /// Creates steps that change nothing.
+    public init() {}
+}
+
 extension MacroSteps {
     /// The statuses that a macro can set.
     public static let statuses: [CaseStatus] = [.pending, .resolved]

@@ -24,7 +24,7 @@ public enum QueueRule: String, CaseIterable, Sendable {
     /// The name of the field of ``Queue`` that overrides the rule, as the protocol spells it.
     public var field: String {
         switch self {
-        case .sla: "service_levels"
+        case .sla: "sla_targets"
         case .slaAlert: "calls_for_help"
         case .hours, .holidays, .zone: rawValue
         case .acknowledge: "acknowledges"
@@ -42,7 +42,7 @@ extension Queue {
         get {
             func text(_ flag: Bool?) -> String { flag.map { $0 ? "on" : "off" } ?? "" }
             switch rule {
-            case .sla: return serviceLevels.joined(separator: ", ")
+            case .sla: return noSla ? "none" : slaTargets.map(\.text).joined(separator: ", ")
             case .slaAlert: return text(callsForHelp)
             case .hours: return hours
             case .holidays: return holidays.joined(separator: ", ")
@@ -57,7 +57,11 @@ extension Queue {
         set {
             let flag: Bool? = newValue.isEmpty ? nil : newValue == "on"
             switch rule {
-            case .sla: serviceLevels = newValue.split(separator: ", ").map { String($0) }
+            case .sla:
+                noSla = newValue == "none"
+                slaTargets = newValue.split(separator: ",").compactMap {
+                    SLATarget(text: String($0))
+                }
             case .slaAlert: callsForHelp = flag
             case .hours: hours = newValue
             case .holidays: holidays = newValue.split(separator: ", ").map { String($0) }

@@ -1,70 +1,44 @@
 import Primitives
 
+// Generated/Conformances.swift adopts these protocols for every message that has their fields.
+
 /// A request that is executed at most once per idempotency key.
 package protocol KeyedRequest: CallMessage {
     var idempotencyKey: String { get set }
 }
 
-/// A request that creates or replaces a directory entry.
-package protocol PutRequest: KeyedRequest {
-    /// If true, the request fails when an entry with that name exists.
-    var onlyNew: Bool { get set }
-    /// The expected directory version. The request fails if the version differs; 0 disables the
-    /// check.
-    var directoryVersion: UInt64 { get set }
+/// A request that adds, replaces or renames an item of the directory.
+package protocol PutRequest: CallMessage {
+    associatedtype Item: CallMessage, Equatable
+
+    /// The name of the field that holds `item`.
+    static var itemField: String { get }
+    var item: Item { get }
+    var createOnly: Bool { get }
+    var renameFrom: String { get }
+    /// The expected directory version, or 0 for any.
+    var directoryVersion: UInt64 { get }
+}
+
+extension PutRequest {
+    /// For the kinds whose changes leave the directory's version alone.
+    package var directoryVersion: UInt64 { 0 }
+}
+
+/// A request for one page of a list.
+package protocol PagedRequest: CallMessage {
+    var pageToken: String { get set }
+}
+
+/// One page of a list.
+package protocol PagedResponse: CallMessage {
+    var nextPageToken: String { get set }
 }
 
 /// A page of one of the directory's lists.
-package protocol DirectoryPage: CallMessage {
-    var more: Bool { get set }
+package protocol DirectoryPage: PagedResponse {
     var directoryVersion: UInt64 { get set }
 }
-
-extension CreateRequest: KeyedRequest {}
-extension ExecuteRequest: KeyedRequest {}
-extension ChangeCustomerRequest: KeyedRequest {}
-extension MergeCustomersRequest: KeyedRequest {}
-extension UndoCustomerMergeRequest: KeyedRequest {}
-extension SamplesRequest: KeyedRequest {}
-extension SetSettingRequest: KeyedRequest {}
-extension SetSettingsRequest: KeyedRequest {}
-extension SetLogoRequest: KeyedRequest {}
-extension UpgradeRequest: KeyedRequest {}
-extension SetPresenceRequest: KeyedRequest {}
-extension SetPreferencesRequest: KeyedRequest {}
-extension IssueTokenRequest: KeyedRequest {}
-extension SetUpRequest: KeyedRequest {}
-extension OpenLinkRequest: KeyedRequest {}
-extension SignInRequest: KeyedRequest {}
-extension SignOutRequest: KeyedRequest {}
-extension RotateTokenKeyRequest: KeyedRequest {}
-extension NameRequest: KeyedRequest {}
-extension BlockedSenderRequest: KeyedRequest {}
-extension RestoreRequest: KeyedRequest {}
-extension PutViewRequest: KeyedRequest {}
-extension RemoveViewRequest: KeyedRequest {}
-extension SendLineRequest: KeyedRequest {}
-extension PutArticleRequest: KeyedRequest {}
-extension AddQuestionRequest: KeyedRequest {}
-extension SkipEventRequest: KeyedRequest {}
-
-extension PutPrincipalRequest: PutRequest {}
-extension PutTeamRequest: PutRequest {}
-extension PutQueueRequest: PutRequest {}
-extension PutReplyRequest: PutRequest {}
-extension PutTriggerRequest: PutRequest {}
-extension PutWidgetRequest: PutRequest {}
-extension PutFieldRequest: PutRequest {}
-extension PutWebhookRequest: PutRequest {}
-
-extension ListPrincipalsResponse: DirectoryPage {}
-extension ListTeamsResponse: DirectoryPage {}
-extension ListQueuesResponse: DirectoryPage {}
-extension ListRepliesResponse: DirectoryPage {}
-extension ListTokensResponse: DirectoryPage {}
-extension ListBlockedSendersResponse: DirectoryPage {}
-extension ListWidgetsResponse: DirectoryPage {}
-extension ListFieldsResponse: DirectoryPage {}
 
 extension BeginRequest {
     /// The `create_key` with which the files of a visitor's first message are uploaded.

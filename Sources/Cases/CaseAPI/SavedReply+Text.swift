@@ -1,6 +1,20 @@
 import Primitives
 
 extension SavedReply {
+    /// The changes that go with the text. With any, the reply is a macro.
+    public var steps: MacroSteps {
+        get {
+            var steps = MacroSteps()
+            (steps.addTags, steps.removeTags) = (addTags, removeTags)
+            (steps.priority, steps.queue, steps.status) = (priority, queue, status)
+            return steps
+        }
+        set {
+            (addTags, removeTags) = (newValue.addTags, newValue.removeTags)
+            (priority, queue, status) = (newValue.priority, newValue.queue, newValue.status)
+        }
+    }
+
     /// The first word in braces that ``text(customer:agent:number:)`` does not fill in, such as
     /// `{name}` or `{{ticket.id}}`. Nil if there is none.
     public var unknownPlaceholder: String? {

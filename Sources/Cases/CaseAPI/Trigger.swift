@@ -1,9 +1,4 @@
-import Primitives
-
-extension Trigger: CallMessage {
-    /// Creates a trigger with no field set.
-    public init() { self.init(name: "") }
-
+extension Trigger {
     /// True if the trigger has at least one condition.
     public var hasCondition: Bool {
         ![from, to, words, companies].allSatisfy(\.isEmpty) || !channels.isEmpty || !header.isEmpty

@@ -48,7 +48,7 @@ struct TriggerLoad: AsyncParsableCommand {
 
     private func measure(_ stage: Stage) async throws -> Bool {
         let client = stage.client(0)
-        for old in try await client.triggers.list().triggers {
+        for old in try await client.triggers.list() {
             try await client.triggers.remove(old.name)
         }
         var times: [[Duration]] = [[], []]

@@ -88,7 +88,7 @@ package final class Features: Sendable {
         directory.register(in: &router)
         ChangesService(context: context, directory: directory).register(in: &router)
         WidgetService(directory: directory).register(in: &router)
-        BlockedSenderService(context: context).register(in: &router)
+        BlockedSenderService(directory: directory).register(in: &router)
 
         let desk = DeskService(cases: cases, directory: directory, hints: chats)
         router.unary(CasesMethods.desk, calling: desk.answer)

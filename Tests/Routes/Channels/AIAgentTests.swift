@@ -67,7 +67,7 @@ private struct Turn: Equatable {
                 )
             }
             try await node.ctl("queue set default --address support@example.com --ai-agent")
-            try await node.ctl("queue set default --service-level 'first-answer 1h'")
+            try await node.ctl("queue set default --sla-target 'first_response 1h'")
             let outbox = try await node.openOutbox()
             let settings = [
                 "desk-address": "https://desk.example.com", "ai-chat-wait": "1m",

@@ -62,7 +62,7 @@ import Testing
         try await withOffice { office, node in
             var chance = SeededGenerator(seed: seed)
             try await node.ctl(
-                "queue add phones --team support --service-level 'first-answer 1h' --alert --supervisor sam"
+                "queue add phones --team support --sla-target 'first_response 1h' --alert --supervisor sam"
             )
             let sam = try await node.signIn("sam")
             let (stream, before) = try await (sam.follow(Self.views), Lists(readBy: sam))

@@ -20,13 +20,13 @@ import Testing
                 let id = try await centre.email("Why?", from: sender, to: "billing")
                 return try await centre.sam.cases.get(CaseID(checking: id)).answerDueMs > 0
             }
-            try await node.set("sla", to: "first-answer 4h")
+            try await node.set("sla", to: "first_response 4h")
             check(try await hasTarget("ann@kund.example"))
             try await node.ctl("agent add mia --role supervisor --admin")
             let mia = try await node.signIn("mia")
             try await mia.visit("/settings/slas?queue=billing")
             mia.see("As the company: First response: 4 hours", in: "option[selected]")
-            try await mia.submit(["sla.source": "own", "sla.all.first-answer": ""])
+            try await mia.submit(["sla.source": "own", "sla.all.first_response": ""])
             mia.see("Different", in: ".queue-tabs [aria-current]")
             check(try await hasTarget("bo@kund.example"), is: false)
             try await node.ctl("queue set billing --as-company sla")
@@ -37,7 +37,7 @@ import Testing
     @Test func theCompanysHoursFollowItsTimeZone() async throws {
         try await withQueues { centre, node in
             node.beginHour()
-            try await node.set("sla", to: "first-answer 1h")
+            try await node.set("sla", to: "first_response 1h")
             try await node.set("hours", to: "mon-sun 08:00-08:30")
             try await node.set("zone", to: "Asia/Kolkata")
             let id = try await centre.email("Why?", to: "billing")
@@ -49,7 +49,7 @@ import Testing
 
     @Test func aCaseWithoutATargetSortsByItsWait() async throws {
         try await withQueues { centre, node in
-            try await node.ctl("queue set default --service-level 'first-answer 1h'")
+            try await node.ctl("queue set default --sla-target 'first_response 1h'")
             var ids: [String] = []
             for (number, queue) in ["help", "billing", "help"].enumerated() {
                 ids.append(

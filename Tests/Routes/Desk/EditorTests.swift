@@ -8,7 +8,7 @@ import Testing
         try await withOffice { office, node in
             let eva = try await node.signIn("eva")
             try await node.ctl("reply set Steps --text '**Hi** {first_name} <b>'")
-            try await node.ctl("queue set support --service-level 'first-answer 4h'")
+            try await node.ctl("queue set support --sla-target 'first_response 4h'")
             _ = try await office.open("Wrong invoice", in: eva)
             eva.see(1, of: "#composer rich-text textarea")
             eva.see(1, of: "#ways .send > button")

@@ -31,7 +31,7 @@ import Testing
             try await node.ctl("case comment \(second) Done", as: office.eva)
             check(try await row(second, in: "mine").hasPrefix("replied "))
 
-            try await node.set("sla", to: "first-answer 4h")
+            try await node.set("sla", to: "first_response 4h")
             let new = try await office.mail("With a target")
             node.advance(by: .minutes(30))
             check(try await row(new, in: "waiting"), is: "due in 3 h")

@@ -51,7 +51,7 @@ import Testing
         try await withCentre { centre, node in
             try await node.set("zone", to: "Asia/Tokyo")
             for (queue, time) in ["late": "1m", "soon": "40m", "later": "5h"] {
-                try await node.ctl("queue add \(queue) --service-level 'first-answer \(time)'")
+                try await node.ctl("queue add \(queue) --sla-target 'first_response \(time)'")
             }
             var due = ""
             for queue in ["later", "soon", "late"] {
@@ -184,7 +184,7 @@ import Testing
         )
         node.advance(by: .seconds(try require(tuesday).timeIntervalSince(node.now)))
         try await node.ctl(
-            "queue add billing --display-name Billing --service-level 'first-answer 1h'"
+            "queue add billing --display-name Billing --sla-target 'first_response 1h'"
         )
         let sam = try await node.add("sam", .supervisor)
         var ids: [String] = []

@@ -14,6 +14,7 @@ import Testing
 
     private let tooLong = String(repeating: "x", count: 20_000)
 
+    /// A section needs none if it is named for its kind, and a name is all that an entry needs.
     private var samples: [String: Sample] {
         let widget = Sample(
             kind: "widget",
@@ -22,8 +23,7 @@ import Testing
         )
         return [
             "people": Sample(kind: "principal"), "integrations": Sample(kind: "principal"),
-            "teams": Sample(kind: "team"), "queues": Sample(kind: "queue"),
-            "fields": Sample(kind: "field"), "chat": widget, "form": widget,
+            "chat": widget, "form": widget,
             "replies": Sample(kind: "reply", new: ["text": "Hello"], change: ("text", "Bye")),
             "triggers": Sample(
                 kind: "trigger",
@@ -45,7 +45,7 @@ import Testing
             for path in try await sections(admin) {
                 guard try await admin.request(.get, "\(path)/new") == 200 else { continue }
                 let section = try path.match("[^/]+$")
-                let sample = try require(samples[section], "\(section) needs a sample")
+                let sample = samples[section] ?? Sample(kind: String(section.dropLast()))
                 let name = "same-\(section)"
                 walked.insert(section)
                 if sample.kind == "reply" {
@@ -84,7 +84,10 @@ import Testing
                 try await admin.visit("/settings/audit")
                 admin.see(no: "changed the settings", in: ".audit > li:first-child")
             }
-            check(walked, is: Set(samples.keys))
+            check(
+                Set(samples.keys).union(["teams", "queues", "fields"]).subtracting(walked),
+                is: []
+            )
         }
     }
 
@@ -180,16 +183,16 @@ import Testing
 
     /// The kind and the name of everything that some section can remove.
     private func entries(_ node: TestNode) async throws -> Set<String> {
-        let (admin, directory) = (node.admin, node.admin.directory)
         var all: [String] = []
-        all += try await directory.principals().map { "principal \($0.name)" }
-        all += try await directory.teams().map { "team \($0.name)" }
-        all += try await directory.queues().map { "queue \($0.name)" }
-        all += try await directory.fields().map { "field \($0.name)" }
-        all += try await directory.replies().map { "reply \($0.name)" }
-        all += try await directory.widgets().map { "widget \($0.name)" }
-        all += try await admin.triggers.list().triggers.map { "trigger \($0.name)" }
-        all += try await admin.webhooks.list().map { "webhook \($0.name)" }
+        for kind in CaseClient.resources { all += try await entries(of: kind, node.admin) }
         return Set(all)
+    }
+
+    private func entries<Kind: DirectoryResource>(
+        of _: Kind.Type,
+        _ client: CaseClient
+    ) async throws -> [String] {
+        let items = try await Kind.all(named: "", on: client, options: CaseCallOptions())
+        return items.map { "\(Kind.subject) \($0.name)" }
     }
 }

@@ -41,14 +41,20 @@ import Testing
             try await mia.submit(["hours.sat.0.to": "00:00"])
             try await mia.visit("/settings/slas?queue=kundtjanst-syd&back=/settings/teams")
             try await mia.submit([
-                "sla.all.solution": "48", "sla.urgent.first-answer": "30",
-                "sla.urgent.first-answer.unit": "m", "sla.source": "own",
+                "sla.all.resolution": "48", "sla.urgent.first_response": "30",
+                "sla.urgent.first_response.unit": "m", "sla.source": "own",
             ])
             check(mia.address, is: "/settings/teams")
             var queue = try await entry("queue", "kundtjanst-syd", node)
             check(queue["hours"], is: "mon-fri 08:00-17:00, sat 08:00-24:00")
             check(queue["holidays"], is: ["2030-12-25"])
-            check(queue["service_levels"], is: ["solution 2d", "urgent first-answer 30m"])
+            check(
+                queue["sla_targets"],
+                is: [
+                    ["metric": "resolution", "priority": .null, "within": "2d"],
+                    ["metric": "first_response", "priority": "urgent", "within": "30m"],
+                ]
+            )
             check(queue.pick("addresses", "ai_agent"), is: [["mailto:syd@example.com"], false])
             try await mia.go("Queues", "Kundtjänst Syd")
             try await mia.submit(["ai-agent": "on"])

@@ -136,7 +136,7 @@ import Testing
             "queue add billing --team billing --address billing@example.com --ai-agent --chats-only"
         )
         try await node.openOutbox()
-        try await node.set("sla", to: "first-answer 4h, next-answer 4h")
+        try await node.set("sla", to: "first_response 4h, next_response 4h")
         try await node.set("acknowledge", to: "on")
         try await node.ctl(
             "article add fuse --public --automatic --title 'Change a fuse' --text 'Turn the lamp off, and change the fuse.' --question",

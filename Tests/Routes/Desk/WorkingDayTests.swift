@@ -9,7 +9,7 @@ import Testing
         try await withOffice { office, node in
             try await node.ctl("agent add bea --role supervisor")
             try await node.ctl(
-                "queue set support --service-level 'first-answer 10m' --call-for-help --helper bea"
+                "queue set support --sla-target 'first_response 10m' --call-for-help --helper bea"
             )
             let (eva, bea) = try await (node.signIn("eva"), node.signIn("bea"))
             let id = try await office.open("Late already", in: eva)

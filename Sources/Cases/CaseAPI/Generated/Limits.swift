@@ -31,7 +31,7 @@ package enum RequestLimits {
     package static let suggestionsMax = 3
     package static let deskCountsMax = 10
     package static let stepsMax = 10
-    package static let serviceLevelsMax = 15
+    package static let slaTargetsMax = 15
     package static let contactsMax = 16
     package static let copiesMax = 20
     package static let filesMax = 20
@@ -144,10 +144,12 @@ extension BeginRequest {
     }
 }
 
-extension BlockedSenderRequest {
+extension BlockedSender {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
-        try LimitCheck.size(self.sender.utf8.count, "sender", max: 320)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
+        try LimitCheck.time(self.blockedAtMs, "blocked_at")
+        try LimitCheck.size(self.blockedBy.utf8.count, "blocked_by", max: 320)
+        try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
     }
 }
 
@@ -459,6 +461,7 @@ extension KnownQuestion {
 extension ListArticlesRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.words.utf8.count, "words", max: 262144)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -472,7 +475,8 @@ extension ListCustomersRequest {
 
 extension ListDirectoryRequest {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.after.utf8.count, "after", max: 320)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+        try LimitCheck.size(self.name.utf8.count, "name", max: 320)
     }
 }
 
@@ -496,16 +500,6 @@ extension ListRequest {
         try LimitCheck.size(self.needsHelpFrom.utf8.count, "needs_help_from", max: 320)
         try LimitCheck.size(self.words.utf8.count, "words", max: 256)
         try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
-    }
-}
-
-extension MacroSteps {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.items(self.addTags.count, "add_tags", max: 10)
-        try LimitCheck.sizes(self.addTags, "add_tags", max: 256) { $0.utf8.count }
-        try LimitCheck.items(self.removeTags.count, "remove_tags", max: 10)
-        try LimitCheck.sizes(self.removeTags, "remove_tags", max: 256) { $0.utf8.count }
-        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
     }
 }
 
@@ -668,6 +662,15 @@ extension PutArticleRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.article, "article")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
+    }
+}
+
+extension PutBlockedSenderRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+        try LimitCheck.message(self.sender, "sender")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -675,6 +678,7 @@ extension PutFieldRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.field, "field")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -684,6 +688,7 @@ extension PutMailboxRequest {
         try LimitCheck.size(self.password.utf8.count, "password", max: 4096)
         try LimitCheck.size(self.redirectUri.utf8.count, "redirect_uri", max: 2048)
         try LimitCheck.size(self.smtpPassword.utf8.count, "smtp_password", max: 4096)
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -691,6 +696,7 @@ extension PutPrincipalRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.principal, "principal")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -698,6 +704,7 @@ extension PutProviderRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.message(self.provider, "provider")
         try LimitCheck.size(self.clientSecret.utf8.count, "client_secret", max: 4096)
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -705,13 +712,15 @@ extension PutQueueRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.queue, "queue")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
-extension PutReplyRequest {
+extension PutSavedReplyRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.reply, "reply")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -719,6 +728,7 @@ extension PutTeamRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.team, "team")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -726,6 +736,7 @@ extension PutTriggerRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.trigger, "trigger")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -733,7 +744,7 @@ extension PutViewRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.view, "view")
-        try LimitCheck.size(self.replaces.utf8.count, "replaces", max: 320)
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -741,6 +752,7 @@ extension PutWebhookRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.webhook, "webhook")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -748,6 +760,7 @@ extension PutWidgetRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.message(self.widget, "widget")
+        try LimitCheck.size(self.renameFrom.utf8.count, "rename_from", max: 320)
     }
 }
 
@@ -769,8 +782,8 @@ extension Queue {
         try LimitCheck.items(self.skills.count, "skills", max: 32)
         try LimitCheck.sizes(self.skills, "skills", max: 320) { $0.utf8.count }
         try LimitCheck.size(self.offerTime.utf8.count, "offer_time", max: 320)
-        try LimitCheck.items(self.serviceLevels.count, "service_levels", max: 15)
-        try LimitCheck.sizes(self.serviceLevels, "service_levels", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.slaTargets.count, "sla_targets", max: 15)
+        try LimitCheck.messages(self.slaTargets, "sla_targets")
         try LimitCheck.size(self.hours.utf8.count, "hours", max: 1024)
         try LimitCheck.items(self.holidays.count, "holidays", max: 200)
         try LimitCheck.sizes(self.holidays, "holidays", max: 320) { $0.utf8.count }
@@ -832,14 +845,6 @@ extension RemoveViewRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
         try LimitCheck.size(self.name.utf8.count, "name", max: 320)
-    }
-}
-
-extension SavedReply {
-    public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
-        try LimitCheck.size(self.text.utf8.count, "text", max: 8192)
-        try LimitCheck.message(self.steps, "steps")
     }
 }
 
@@ -932,9 +937,27 @@ extension RotateTokenKeyRequest {
     }
 }
 
+extension SLATarget {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.within.utf8.count, "within", max: 320)
+    }
+}
+
 extension SamplesRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 1000)
+    }
+}
+
+extension SavedReply {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 8192)
+        try LimitCheck.items(self.addTags.count, "add_tags", max: 10)
+        try LimitCheck.sizes(self.addTags, "add_tags", max: 256) { $0.utf8.count }
+        try LimitCheck.items(self.removeTags.count, "remove_tags", max: 10)
+        try LimitCheck.sizes(self.removeTags, "remove_tags", max: 256) { $0.utf8.count }
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
     }
 }
 
@@ -1246,6 +1269,12 @@ extension Widget {
         try LimitCheck.size(self.greeting.utf8.count, "greeting", max: 1024)
         try LimitCheck.size(self.privacyLink.utf8.count, "privacy_link", max: 1024)
         try LimitCheck.time(self.keyMadeAtMs, "key_made_at")
+    }
+}
+
+extension BlockedSender {
+    public mutating func visitCaseIDs(_ visit: (inout String) -> Void) {
+        visit(&self.caseIDText)
     }
 }
 

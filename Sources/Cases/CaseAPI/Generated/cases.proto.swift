@@ -2221,7 +2221,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var customersCases: ListResponse = .init()
         internal var queues: ListQueuesResponse?
         internal var principals: ListPrincipalsResponse = .init()
-        internal var replies: ListRepliesResponse = .init()
+        internal var replies: ListSavedRepliesResponse = .init()
         internal var customer: Customer?
         internal var customersCaseCount: UInt64 = 0
         internal var otherTeamsCaseCount: UInt64 = 0
@@ -2262,10 +2262,10 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
             if let value: ListResponse = try reader.optional(7) { self.customersCases = value }
             self.queues = try reader.optional(8)
             if let value: ListPrincipalsResponse = try reader.optional(9) { self.principals = value }
-            if let value: ListRepliesResponse = try reader.optional(10) { self.replies = value }
+            if let value: ListSavedRepliesResponse = try reader.optional(10) { self.replies = value }
             self.customer = try reader.optional(130)
             self.customersCaseCount = try reader.plain(131)
-            self.fields = try reader.repeated(150)
+            self.fields = try reader.allKnown(150)
             self.aids = try reader.optional(180)
             self.views = try reader.repeated(210)
             self.hasTargets = try reader.plain(320)
@@ -2322,7 +2322,7 @@ public struct DeskResponse: Hashable, Sendable, CallMessage, CustomReflectable {
         _modify { Box.makeUnique(&box); yield &box.value.principals }
     }
     /// The first page of saved replies. Set only if the request has a `case_id`.
-    public var replies: ListRepliesResponse {
+    public var replies: ListSavedRepliesResponse {
         get { box.value.replies }
         _modify { Box.makeUnique(&box); yield &box.value.replies }
     }

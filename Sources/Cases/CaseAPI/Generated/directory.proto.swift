@@ -401,20 +401,23 @@ public struct MeRequest: Hashable, Sendable, CallMessage {
 public struct PutPrincipalRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete principal. Required.
+    /// The complete principal.
     public var principal: Principal = .init()
-    /// If true, an existing name is refused with `exists`. Otherwise the existing entry is replaced
-    /// entirely.
-    public var onlyNew: Bool = false
-    /// The expected directory version, as returned by a list call. A mismatch is refused with
-    /// `directory-changed`. 0 skips the check.
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The `directory_version` of the list that you read. If the directory has changed since, the call
+    /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 = 0
+    /// The principal's present name. It must exist, and can't get another name, because cases refer to
+    /// it. Change `display_name` instead.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
-        writer.plain(3, self.onlyNew)
+        writer.plain(3, self.createOnly)
         writer.unlessEmpty(2, self.principal)
         writer.plain(1, self.idempotencyKey)
     }
@@ -422,11 +425,12 @@ public struct PutPrincipalRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: Principal = try reader.optional(2) { self.principal = value }
-        self.onlyNew = try reader.plain(3)
+        self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "principal", 3: "only_new", 4: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "principal", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// Reports that the caller is active.
@@ -761,7 +765,7 @@ public struct RestoreRequest: Hashable, Sendable, CallMessage {
 public struct NameRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// A principal's, team's or queue's name, or a token's id. Required.
+    /// The item's name: a mailbox's is its address, and a token's its ID.
     public var name: String = ""
 
     public init() {}
@@ -797,34 +801,38 @@ public struct DirectoryReceipt: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "directory_version"] }
 }
 
-/// A request for a page of directory entries.
+/// A request for a page of one of the directory's lists.
 public struct ListDirectoryRequest: Hashable, Sendable, CallMessage {
-    /// Returns only names that sort after this one. Empty for the first page.
-    public var after: String = ""
-    /// The page size, from 1 to 500. 0 selects the default of 100.
+    /// The previous page's `next_page_token`. Leave it out for the first page.
+    public var pageToken: String = ""
+    /// The page size, from 1 to 500. The default is 100.
     public var pageSize: UInt32 = 0
+    /// Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+    public var name: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.name)
         writer.plain(2, self.pageSize)
-        writer.plain(1, self.after)
+        writer.plain(1, self.pageToken)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.after = try reader.plain(1)
+        self.pageToken = try reader.plain(1)
         self.pageSize = try reader.plain(2)
+        self.name = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "after", 2: "page_size"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "page_token", 2: "page_size", 3: "name"] }
 }
 
 /// A page of principals.
 public struct ListPrincipalsResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
     public var principals: [Principal] = []
-    /// True if more pages follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
@@ -832,17 +840,17 @@ public struct ListPrincipalsResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
-        writer.plain(2, self.more)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.principals)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.principals = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principals", 2: "more", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "principals", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A team.
@@ -871,18 +879,23 @@ public struct Team: Hashable, Sendable, CallMessage {
 public struct PutTeamRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete team. Required.
+    /// The complete team.
     public var team: Team = .init()
-    /// See PutPrincipalRequest.
-    public var onlyNew: Bool = false
-    /// See PutPrincipalRequest.
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The `directory_version` of the list that you read. If the directory has changed since, the call
+    /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 = 0
+    /// The team's present name. It must exist, and can't get another name, because cases refer to it.
+    /// Change `display_name` instead.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
-        writer.plain(3, self.onlyNew)
+        writer.plain(3, self.createOnly)
         writer.unlessEmpty(2, self.team)
         writer.plain(1, self.idempotencyKey)
     }
@@ -890,19 +903,20 @@ public struct PutTeamRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: Team = try reader.optional(2) { self.team = value }
-        self.onlyNew = try reader.plain(3)
+        self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "team", 3: "only_new", 4: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "team", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// A page of teams.
 public struct ListTeamsResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
     public var teams: [Team] = []
-    /// True if more pages follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
@@ -910,17 +924,17 @@ public struct ListTeamsResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
-        writer.plain(2, self.more)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.teams)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.teams = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "teams", 2: "more", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "teams", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A queue. Its SLA, business hours and automatic emails are the company's, as the settings have
@@ -939,7 +953,8 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal var skills: [String] = []
         internal var offerTime: String = ""
         internal var aiFirst: Bool = false
-        internal var serviceLevels: [String] = []
+        internal var slaTargets: [SLATarget] = []
+        internal var noSla: Bool = false
         internal var hours: String = ""
         internal var holidays: [String] = []
         internal var zone: String = ""
@@ -956,6 +971,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(480, self.noSla)
             writer.plain(320, self.acknowledgement)
             writer.plain(310, self.chatsOnly)
             writer.plain(170, self.aiAgent)
@@ -969,7 +985,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             writer.plain(14, self.zone)
             writer.repeated(13, self.holidays)
             writer.plain(12, self.hours)
-            writer.repeated(11, self.serviceLevels)
+            writer.repeated(11, self.slaTargets)
             writer.plain(10, self.aiFirst)
             writer.plain(9, self.offerTime)
             writer.repeated(8, self.skills)
@@ -993,7 +1009,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.skills = try reader.repeated(8)
             self.offerTime = try reader.plain(9)
             self.aiFirst = try reader.plain(10)
-            self.serviceLevels = try reader.repeated(11)
+            self.slaTargets = try reader.repeated(11)
             self.hours = try reader.plain(12)
             self.holidays = try reader.repeated(13)
             self.zone = try reader.plain(14)
@@ -1007,6 +1023,7 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
             self.aiAgent = try reader.plain(170)
             self.chatsOnly = try reader.plain(310)
             self.acknowledgement = try reader.plain(320)
+            self.noSla = try reader.plain(480)
         }
     }
 
@@ -1032,7 +1049,8 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.addresses }
         _modify { Box.makeUnique(&box); yield &box.value.addresses }
     }
-    /// If true, a reply leaves the case open instead of setting it to pending.
+    /// If true, a case stays open after an agent's reply. Otherwise it becomes pending, and waits for
+    /// the customer.
     public var keepOpen: Bool {
         get { box.value.keepOpen }
         _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
@@ -1072,12 +1090,16 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
         get { box.value.aiFirst }
         _modify { Box.makeUnique(&box); yield &box.value.aiFirst }
     }
-    /// The service-level targets, counted in opening hours. Examples: "first-answer 4h", "next-answer
-    /// 8h", "solution 40h", or for one priority "urgent first-answer 30m". At most 15 targets, each
-    /// from 1s to 90d, or "none". Overrides the setting `sla`.
-    public var serviceLevels: [String] {
-        get { box.value.serviceLevels }
-        _modify { Box.makeUnique(&box); yield &box.value.serviceLevels }
+    /// The SLA targets: at most one for each metric and priority. With none, the queue has the
+    /// company's.
+    public var slaTargets: [SLATarget] {
+        get { box.value.slaTargets }
+        _modify { Box.makeUnique(&box); yield &box.value.slaTargets }
+    }
+    /// If true, the queue has no SLA, even if the company has one. `sla_targets` must then be empty.
+    public var noSla: Bool {
+        get { box.value.noSla }
+        _modify { Box.makeUnique(&box); yield &box.value.noSla }
     }
     /// The opening hours, for example "mon-fri 08:00-12:00 13:00-17:00, sat 10:00-14:00", or "always".
     /// Overrides the setting `hours`.
@@ -1170,58 +1192,66 @@ public struct Queue: Hashable, Sendable, CallMessage, CustomReflectable {
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "keep_open", 6: "acknowledges", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "service_levels", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent", 310: "chats_only"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "team", 3: "display_name", 4: "addresses", 5: "keep_open", 6: "acknowledges", 320: "acknowledgement", 7: "signature", 8: "skills", 9: "offer_time", 10: "ai_first", 11: "sla_targets", 480: "no_sla", 12: "hours", 13: "holidays", 14: "zone", 15: "calls_for_help", 16: "absent_time", 20: "ai_sends_unseen", 21: "remind_after", 22: "reminder", 23: "silence_after", 26: "helpers", 170: "ai_agent", 310: "chats_only"] }
 }
 
-/// A text that staff send often. With steps, it is a macro.
-public struct SavedReply: Hashable, Sendable, CallMessage {
-    /// A unique name, at most 256 bytes. Required.
-    public var name: String = ""
-    /// The text, at most 8,192 bytes. The desk replaces `{number}` with the digits of the case's number,
-    /// and `{customer}`, `{first_name}` and `{agent}` with
-    /// names. It may be empty if there are steps.
-    public var text: String = ""
-    /// The changes that go with the text.
-    public var steps: MacroSteps = .init()
+/// The time within which a queue's cases must get a response or a resolution.
+public struct SLATarget: Hashable, Sendable, CallMessage {
+    /// The time that is measured.
+    public var metric: SLAMetric?
+    /// Limits the target to cases of this priority. Null for all priorities without a target of their
+    /// own.
+    public var priority: Priority?
+    /// The time limit in business hours, such as `30m` or `4h`: from `1s` to `90d`.
+    public var within: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.unlessEmpty(3, self.steps)
-        writer.plain(2, self.text)
-        writer.plain(1, self.name)
+        writer.plain(3, self.within)
+        writer.optional(2, self.priority)
+        writer.optional(1, self.metric)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.text = try reader.plain(2)
-        if let value: MacroSteps = try reader.optional(3) { self.steps = value }
+        self.metric = try reader.known(1)
+        self.priority = try reader.known(2)
+        self.within = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "text", 3: "steps"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "metric", 2: "priority", 3: "within"] }
 }
 
-/// The changes that a macro makes to a case. A client runs them, each as an action of its own.
-public struct MacroSteps: Hashable, Sendable, ProtoMessage {
-    /// The tags to add, at most 10.
+/// A text that staff send often. If it also changes the case, it is a macro.
+public struct SavedReply: Hashable, Sendable, ProtoMessage {
+    /// A unique name.
+    public var name: String
+    /// The text. `{number}` becomes the digits of the case's number, and `{customer}`, `{first_name}`
+    /// and `{agent}` become names. A macro needs none.
+    public var text: String
+    /// The tags to add.
     public var addTags: [String]
-    /// The tags to remove, at most 10.
+    /// The tags to remove.
     public var removeTags: [String]
     /// The new priority.
     public var priority: Priority?
     /// The queue to transfer the case to. It can't be removed while a macro names it.
     public var queue: String
-    /// Pending or resolved. Pending needs a text. Neither goes with a queue, because a transfer makes
-    /// the case new and takes it from its owner.
+    /// The new status: pending or resolved. Pending needs a text. Neither goes with a queue, because a
+    /// transfer makes the case new and takes it from its assignee.
     public var status: CaseStatus?
 
     public init(
+        name: String = "",
+        text: String = "",
         addTags: [String] = [],
         removeTags: [String] = [],
         priority: Priority? = nil,
         queue: String = "",
         status: CaseStatus? = nil
     ) {
+        self.name = name
+        self.text = text
         self.addTags = addTags
         self.removeTags = removeTags
         self.priority = priority
@@ -1230,22 +1260,28 @@ public struct MacroSteps: Hashable, Sendable, ProtoMessage {
     }
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(5, self.status)
-        writer.plain(4, self.queue)
-        writer.optional(3, self.priority)
-        writer.repeated(2, self.removeTags)
-        writer.repeated(1, self.addTags)
+        writer.optional(7, self.status)
+        writer.plain(6, self.queue)
+        writer.optional(5, self.priority)
+        writer.repeated(4, self.removeTags)
+        writer.repeated(3, self.addTags)
+        writer.plain(2, self.text)
+        writer.plain(1, self.name)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.addTags = try reader.repeated(1)
-        self.removeTags = try reader.repeated(2)
-        self.priority = try reader.optional(3)
-        self.queue = try reader.plain(4)
-        self.status = try reader.optional(5)
+        self.name = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.addTags = try reader.repeated(3)
+        self.removeTags = try reader.repeated(4)
+        self.priority = try reader.optional(5)
+        self.queue = try reader.plain(6)
+        self.status = try reader.optional(7)
     }
 
     public static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.text.hasSameBytes(as: right.text) else { return false }
         guard left.addTags.hasSameBytes(as: right.addTags) else { return false }
         guard left.removeTags.hasSameBytes(as: right.removeTags) else { return false }
         guard left.priority == right.priority else { return false }
@@ -1254,25 +1290,30 @@ public struct MacroSteps: Hashable, Sendable, ProtoMessage {
         return true
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "add_tags", 2: "remove_tags", 3: "priority", 4: "queue", 5: "status"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "text", 3: "add_tags", 4: "remove_tags", 5: "priority", 6: "queue", 7: "status"] }
 }
 
 /// Adds or replaces a saved reply.
-public struct PutReplyRequest: Hashable, Sendable, CallMessage {
+public struct PutSavedReplyRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete reply. Without text and steps, the reply is removed. Required.
+    /// The complete saved reply.
     public var reply: SavedReply = .init()
-    /// See PutPrincipalRequest.
-    public var onlyNew: Bool = false
-    /// See PutPrincipalRequest.
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The `directory_version` of the list that you read. If the directory has changed since, the call
+    /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 = 0
+    /// The saved reply's present name, to rename it. It must exist, and the new name must be free.
+    /// Triggers that send it follow.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
-        writer.plain(3, self.onlyNew)
+        writer.plain(3, self.createOnly)
         writer.unlessEmpty(2, self.reply)
         writer.plain(1, self.idempotencyKey)
     }
@@ -1280,19 +1321,20 @@ public struct PutReplyRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: SavedReply = try reader.optional(2) { self.reply = value }
-        self.onlyNew = try reader.plain(3)
+        self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "reply", 3: "only_new", 4: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "reply", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// A page of saved replies.
-public struct ListRepliesResponse: Hashable, Sendable, CallMessage {
+public struct ListSavedRepliesResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
     public var replies: [SavedReply] = []
-    /// True if more pages follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
@@ -1300,37 +1342,51 @@ public struct ListRepliesResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
-        writer.plain(2, self.more)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.replies)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.replies = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.replies = try reader.allKnown(1)
+        self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "replies", 2: "more", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "replies", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// The live chat and the web form of a site.
-public struct Widget: Hashable, Sendable, CallMessage {
+public struct Widget: Hashable, Sendable, ProtoMessage {
     /// A unique name of at most 64 lower-case ASCII letters, digits, `-` and `_`. It is public, as in
     /// `/chat/NAME`. Required.
-    public var name: String = ""
+    public var name: String
     /// The queue that gets the cases. Empty selects the default queue.
-    public var queue: String = ""
+    public var queue: String
     /// The sites that may show the widget, at most 32: `https://shop.example.com`, with a port if it
     /// has one, or `https://*.example.com`. A bare host means `https://`, and a path is left out.
-    public var sites: [String] = []
+    public var sites: [String]
     /// The text above the conversation, at most 1,024 bytes. Empty selects a default.
-    public var greeting: String = ""
+    public var greeting: String
     /// The privacy policy, an `http` or `https` URL. May be empty.
-    public var privacyLink: String = ""
+    public var privacyLink: String
     /// The time at which the signing key was made, or 0 if there is none. Output only.
-    package var keyMadeAtMs: Int64 = 0
+    public var keyMadeAtMs: Int64
 
-    public init() {}
+    public init(
+        name: String = "",
+        queue: String = "",
+        sites: [String] = [],
+        greeting: String = "",
+        privacyLink: String = "",
+        keyMadeAtMs: Int64 = 0
+    ) {
+        self.name = name
+        self.queue = queue
+        self.sites = sites
+        self.greeting = greeting
+        self.privacyLink = privacyLink
+        self.keyMadeAtMs = keyMadeAtMs
+    }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(7, self.keyMadeAtMs)
@@ -1350,6 +1406,16 @@ public struct Widget: Hashable, Sendable, CallMessage {
         self.keyMadeAtMs = try reader.plain(7)
     }
 
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.queue.hasSameBytes(as: right.queue) else { return false }
+        guard left.sites.hasSameBytes(as: right.sites) else { return false }
+        guard left.greeting.hasSameBytes(as: right.greeting) else { return false }
+        guard left.privacyLink.hasSameBytes(as: right.privacyLink) else { return false }
+        guard left.keyMadeAtMs == right.keyMadeAtMs else { return false }
+        return true
+    }
+
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "queue", 3: "sites", 5: "greeting", 6: "privacy_link", 7: "key_made_at"] }
 }
 
@@ -1357,18 +1423,23 @@ public struct Widget: Hashable, Sendable, CallMessage {
 public struct PutWidgetRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete widget. Required.
+    /// The complete widget.
     public var widget: Widget = .init()
-    /// See PutPrincipalRequest.
-    public var onlyNew: Bool = false
-    /// See PutPrincipalRequest.
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The `directory_version` of the list that you read. If the directory has changed since, the call
+    /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 = 0
+    /// The widget's present name. It must exist, and can't get another name, because sites and cases
+    /// refer to it. Add another widget instead.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
-        writer.plain(3, self.onlyNew)
+        writer.plain(3, self.createOnly)
         writer.unlessEmpty(2, self.widget)
         writer.plain(1, self.idempotencyKey)
     }
@@ -1376,19 +1447,20 @@ public struct PutWidgetRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: Widget = try reader.optional(2) { self.widget = value }
-        self.onlyNew = try reader.plain(3)
+        self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "widget", 3: "only_new", 4: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "widget", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// A page of widgets.
 public struct ListWidgetsResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
     public var widgets: [Widget] = []
-    /// True if more pages follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
@@ -1396,37 +1468,49 @@ public struct ListWidgetsResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
-        writer.plain(2, self.more)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.widgets)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.widgets = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widgets", 2: "more", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "widgets", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// The definition of a custom field. A node checks each new value in `Case.fields` that has this
 /// name. Values of other names are stored unchecked. Customers see neither.
-public struct CustomField: Hashable, Sendable, CallMessage {
+public struct CustomField: Hashable, Sendable, ProtoMessage {
     /// The key in `Case.fields`, and in a search for `KEY:value`: at most 64 ASCII letters, digits, `-`
     /// and `_`. Required.
-    public var name: String = ""
+    public var name: String
     /// The label at the desk. Empty selects the name.
-    public var displayName: String = ""
+    public var displayName: String
     /// The values that the field takes. It can't be changed later.
     public var kind: FieldKind?
     /// The values of a choice, in the order in which they are offered: 1 to 200, of 4,096 bytes
     /// together. A case keeps a value that is no longer among them.
-    public var choices: [String] = []
+    public var choices: [String]
     /// The desk shows fields by rising position, from 1 to 1,000. With 0, a new field comes last, and
     /// another stays where it is.
-    public var position: UInt32 = 0
+    public var position: UInt32
 
-    public init() {}
+    public init(
+        name: String = "",
+        displayName: String = "",
+        kind: FieldKind? = nil,
+        choices: [String] = [],
+        position: UInt32 = 0
+    ) {
+        self.name = name
+        self.displayName = displayName
+        self.kind = kind
+        self.choices = choices
+        self.position = position
+    }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(5, self.position)
@@ -1439,30 +1523,44 @@ public struct CustomField: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.name = try reader.plain(1)
         self.displayName = try reader.plain(2)
-        self.kind = try reader.known(3)
+        self.kind = try reader.optional(3)
         self.choices = try reader.repeated(4)
         self.position = try reader.plain(5)
+    }
+
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.displayName.hasSameBytes(as: right.displayName) else { return false }
+        guard left.kind == right.kind else { return false }
+        guard left.choices.hasSameBytes(as: right.choices) else { return false }
+        guard left.position == right.position else { return false }
+        return true
     }
 
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "display_name", 3: "kind", 4: "choices", 5: "position"] }
 }
 
-/// Adds or replaces the definition of a custom field.
+/// Adds or replaces a custom field.
 public struct PutFieldRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete definition. Required.
+    /// The complete custom field.
     public var field: CustomField = .init()
-    /// See PutPrincipalRequest.
-    public var onlyNew: Bool = false
-    /// See PutPrincipalRequest.
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The `directory_version` of the list that you read. If the directory has changed since, the call
+    /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 = 0
+    /// The field's present name. It must exist, and can't get another name, because cases refer to it.
+    /// Change `display_name` instead.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
-        writer.plain(3, self.onlyNew)
+        writer.plain(3, self.createOnly)
         writer.unlessEmpty(2, self.field)
         writer.plain(1, self.idempotencyKey)
     }
@@ -1470,19 +1568,20 @@ public struct PutFieldRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: CustomField = try reader.optional(2) { self.field = value }
-        self.onlyNew = try reader.plain(3)
+        self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "field", 3: "only_new", 4: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "field", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// A page of the definitions of custom fields.
 public struct ListFieldsResponse: Hashable, Sendable, CallMessage {
-    /// Sorted by name.
+    /// Sorted by position, then by name.
     public var fields: [CustomField] = []
-    /// True if more pages follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
@@ -1490,32 +1589,42 @@ public struct ListFieldsResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
-        writer.plain(2, self.more)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.fields)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.fields = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.fields = try reader.allKnown(1)
+        self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "fields", 2: "more", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "fields", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A sender whose new cases begin in the trash.
-public struct BlockedSender: Hashable, Sendable, CallMessage {
-    /// An email address with its plus addresses, a domain with its subdomains, or a phone number in
-    /// E.164.
-    public var name: String = ""
+public struct BlockedSender: Hashable, Sendable, ProtoMessage {
+    /// An email address with its plus addresses, a domain such as `example.com` with its subdomains, or
+    /// a phone number. A number is stored in E.164.
+    public var name: String
     /// The time of the block.
-    package var blockedAtMs: Int64 = 0
+    public var blockedAtMs: Int64
     /// The name of the person who blocked the sender.
-    public var blockedBy: String = ""
-    /// The case that was marked as spam. Empty if the sender was blocked by hand.
-    package var caseIDText: String = ""
+    public var blockedBy: String
+    /// The case that was marked as spam. Null if the sender was blocked by hand.
+    public var caseIDText: String
 
-    public init() {}
+    public init(
+        name: String = "",
+        blockedAtMs: Int64 = 0,
+        blockedBy: String = "",
+        caseIDText: String = ""
+    ) {
+        self.name = name
+        self.blockedAtMs = blockedAtMs
+        self.blockedBy = blockedBy
+        self.caseIDText = caseIDText
+    }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(4, self.caseIDText)
@@ -1531,43 +1640,59 @@ public struct BlockedSender: Hashable, Sendable, CallMessage {
         self.caseIDText = try reader.plain(4)
     }
 
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.blockedAtMs == right.blockedAtMs else { return false }
+        guard left.blockedBy.hasSameBytes(as: right.blockedBy) else { return false }
+        guard left.caseIDText.hasSameBytes(as: right.caseIDText) else { return false }
+        return true
+    }
+
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "blocked_at", 3: "blocked_by", 4: "case_id"] }
 
-    /// The case that was marked as spam. Empty if the sender was blocked by hand.
+    /// The case that was marked as spam. Null if the sender was blocked by hand.
     public var caseID: CaseID? {
         get { CaseID(caseIDText) }
         set { caseIDText = newValue?.description ?? "" }
     }
 }
 
-/// Blocks or unblocks a sender.
-public struct BlockedSenderRequest: Hashable, Sendable, CallMessage {
+/// Blocks a sender.
+public struct PutBlockedSenderRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// An email address, a domain such as `example.com`, or a phone number. Required.
-    public var sender: String = ""
+    /// The sender.
+    public var sender: BlockedSender = .init()
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// A blocked sender whom this one replaces. The new one must not be blocked yet.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.sender)
+        writer.plain(5, self.renameFrom)
+        writer.plain(3, self.createOnly)
+        writer.unlessEmpty(2, self.sender)
         writer.plain(1, self.idempotencyKey)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
-        self.sender = try reader.plain(2)
+        if let value: BlockedSender = try reader.optional(2) { self.sender = value }
+        self.createOnly = try reader.plain(3)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "sender"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "sender", 3: "create_only", 5: "rename_from"] }
 }
 
 /// A page of blocked senders.
 public struct ListBlockedSendersResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
     public var senders: [BlockedSender] = []
-    /// True if more pages follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
@@ -1575,17 +1700,17 @@ public struct ListBlockedSendersResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
-        writer.plain(2, self.more)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.senders)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.senders = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "senders", 2: "more", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "senders", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A request for a widget's new signing key.
@@ -1725,18 +1850,23 @@ public struct BoardLine: Hashable, Sendable, CallMessage {
 public struct PutQueueRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete queue. Required.
+    /// The complete queue.
     public var queue: Queue = .init()
-    /// See PutPrincipalRequest.
-    public var onlyNew: Bool = false
-    /// See PutPrincipalRequest.
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The `directory_version` of the list that you read. If the directory has changed since, the call
+    /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 = 0
+    /// The queue's present name. It must exist, and can't get another name, because cases refer to it.
+    /// Change `display_name` instead.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
-        writer.plain(3, self.onlyNew)
+        writer.plain(3, self.createOnly)
         writer.unlessEmpty(2, self.queue)
         writer.plain(1, self.idempotencyKey)
     }
@@ -1744,19 +1874,20 @@ public struct PutQueueRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: Queue = try reader.optional(2) { self.queue = value }
-        self.onlyNew = try reader.plain(3)
+        self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "queue", 3: "only_new", 4: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "queue", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// A page of queues.
 public struct ListQueuesResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
     public var queues: [Queue] = []
-    /// True if more pages follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
@@ -1764,17 +1895,17 @@ public struct ListQueuesResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
-        writer.plain(2, self.more)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.queues)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.queues = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queues", 2: "more", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "queues", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A request to issue a token.
@@ -2021,10 +2152,10 @@ public struct Token: Hashable, Sendable, CallMessage {
 
 /// A page of tokens.
 public struct ListTokensResponse: Hashable, Sendable, CallMessage {
-    /// Sorted by id.
+    /// Sorted by ID.
     public var tokens: [Token] = []
-    /// True if more pages follow.
-    public var more: Bool = false
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
     /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
@@ -2032,17 +2163,17 @@ public struct ListTokensResponse: Hashable, Sendable, CallMessage {
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.directoryVersion)
-        writer.plain(2, self.more)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.tokens)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.tokens = try reader.repeated(1)
-        self.more = try reader.plain(2)
+        self.nextPageToken = try reader.plain(2)
         self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "tokens", 2: "more", 3: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "tokens", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// The steps of setting up a help desk. Each is true if the directory and the settings show it done.
@@ -2155,11 +2286,12 @@ package enum DirectoryMethods {
     package static let removeQueue = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveQueue")
     package static let listQueues = ProtocolMethod<ListDirectoryRequest, ListQueuesResponse>(path: "/casecluster.v1.Directory/ListQueues")
     package static let issueToken = ProtocolMethod<IssueTokenRequest, IssueTokenResponse>(path: "/casecluster.v1.Directory/IssueToken")
-    package static let putReply = ProtocolMethod<PutReplyRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutReply")
-    package static let listReplies = ProtocolMethod<ListDirectoryRequest, ListRepliesResponse>(path: "/casecluster.v1.Directory/ListReplies")
+    package static let putSavedReply = ProtocolMethod<PutSavedReplyRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutSavedReply")
+    package static let removeSavedReply = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveSavedReply")
+    package static let listSavedReplies = ProtocolMethod<ListDirectoryRequest, ListSavedRepliesResponse>(path: "/casecluster.v1.Directory/ListSavedReplies")
     package static let putView = ProtocolMethod<PutViewRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutView")
     package static let removeView = ProtocolMethod<RemoveViewRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveView")
-    package static let listViews = ProtocolMethod<ListViewsRequest, ListViewsResponse>(path: "/casecluster.v1.Directory/ListViews")
+    package static let listViews = ProtocolMethod<ListDirectoryRequest, ListViewsResponse>(path: "/casecluster.v1.Directory/ListViews")
     package static let putWidget = ProtocolMethod<PutWidgetRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutWidget")
     package static let removeWidget = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveWidget")
     package static let listWidgets = ProtocolMethod<ListDirectoryRequest, ListWidgetsResponse>(path: "/casecluster.v1.Directory/ListWidgets")
@@ -2168,8 +2300,8 @@ package enum DirectoryMethods {
     package static let putField = ProtocolMethod<PutFieldRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutField")
     package static let removeField = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveField")
     package static let listFields = ProtocolMethod<ListDirectoryRequest, ListFieldsResponse>(path: "/casecluster.v1.Directory/ListFields")
-    package static let blockSender = ProtocolMethod<BlockedSenderRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/BlockSender")
-    package static let unblockSender = ProtocolMethod<BlockedSenderRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/UnblockSender")
+    package static let putBlockedSender = ProtocolMethod<PutBlockedSenderRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/PutBlockedSender")
+    package static let removeBlockedSender = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RemoveBlockedSender")
     package static let listBlockedSenders = ProtocolMethod<ListDirectoryRequest, ListBlockedSendersResponse>(path: "/casecluster.v1.Directory/ListBlockedSenders")
     package static let board = ProtocolMethod<BoardRequest, BoardResponse>(path: "/casecluster.v1.Directory/Board")
     package static let revokeToken = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Directory/RevokeToken")

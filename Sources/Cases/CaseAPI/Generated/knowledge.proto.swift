@@ -98,36 +98,52 @@ public struct ListArticlesRequest: Hashable, Sendable, CallMessage {
     /// Lists only the articles that have all these words, or parts of words, in their name, title, text
     /// or example questions. Letter case and accents are ignored. Only the first 8 words count.
     public var words: String = ""
+    /// The page size, from 1 to 500. The default is 100.
+    public var pageSize: UInt32 = 0
+    /// The previous page's `next_page_token`. Leave it out for the first page.
+    public var pageToken: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.pageToken)
+        writer.plain(2, self.pageSize)
         writer.plain(1, self.words)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.words = try reader.plain(1)
+        self.pageSize = try reader.plain(2)
+        self.pageToken = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "words", 2: "page_size", 3: "page_token"] }
 }
 
-/// The list of articles.
+/// A page of articles.
 public struct ListArticlesResponse: Hashable, Sendable, CallMessage {
     /// Sorted by name.
     public var articles: [Article] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.articles)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.articles = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "articles", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A request for the versions of an article.
@@ -178,17 +194,19 @@ public struct ArticleVersionsResponse: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "versions", 2: "next_page_token"] }
 }
 
-/// A request to add or replace an article.
+/// Adds or replaces an article.
 public struct PutArticleRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
         internal var idempotencyKey: String = ""
         internal var article: Article = .init()
-        internal var onlyNew: Bool = false
+        internal var createOnly: Bool = false
+        internal var renameFrom: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
-            writer.plain(3, self.onlyNew)
+            writer.plain(5, self.renameFrom)
+            writer.plain(3, self.createOnly)
             writer.unlessEmpty(2, self.article)
             writer.plain(1, self.idempotencyKey)
         }
@@ -196,7 +214,8 @@ public struct PutArticleRequest: Hashable, Sendable, CallMessage, CustomReflecta
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.idempotencyKey = try reader.plain(1)
             if let value: Article = try reader.optional(2) { self.article = value }
-            self.onlyNew = try reader.plain(3)
+            self.createOnly = try reader.plain(3)
+            self.renameFrom = try reader.plain(5)
         }
     }
 
@@ -207,15 +226,21 @@ public struct PutArticleRequest: Hashable, Sendable, CallMessage, CustomReflecta
         get { box.value.idempotencyKey }
         _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
     }
-    /// The complete article. Required.
+    /// The complete article.
     public var article: Article {
         get { box.value.article }
         _modify { Box.makeUnique(&box); yield &box.value.article }
     }
-    /// If true, the call fails with the kind `exists` if an article has that name.
-    public var onlyNew: Bool {
-        get { box.value.onlyNew }
-        _modify { Box.makeUnique(&box); yield &box.value.onlyNew }
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool {
+        get { box.value.createOnly }
+        _modify { Box.makeUnique(&box); yield &box.value.createOnly }
+    }
+    /// The article's present name. It must exist, and can't get another name, because links in sent
+    /// replies hold it. Change `title` instead.
+    public var renameFrom: String {
+        get { box.value.renameFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.renameFrom }
     }
 
     public init(
@@ -229,7 +254,7 @@ public struct PutArticleRequest: Hashable, Sendable, CallMessage, CustomReflecta
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "article", 3: "only_new"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "article", 3: "create_only", 5: "rename_from"] }
 }
 
 /// A request to add an example question.

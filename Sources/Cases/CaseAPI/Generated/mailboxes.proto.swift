@@ -194,24 +194,40 @@ public struct ImportMailboxRequest: Hashable, Sendable, CallMessage {
 }
 
 /// An OAuth 2 provider, and the application that the admin registered there.
-public struct MailProvider: Hashable, Sendable, CallMessage {
+public struct MailProvider: Hashable, Sendable, ProtoMessage {
     /// The provider's name. Required. `google` and `microsoft` are predefined and need only a client
     /// ID and secret.
-    public var name: String = ""
+    public var name: String
     /// The URL of the authorization endpoint, `https://…`. It may include a query string.
-    public var authorizeURL: String = ""
+    public var authorizeURL: String
     /// The token endpoint, `https://…`.
-    public var tokenURL: String = ""
+    public var tokenURL: String
     /// Scopes, separated by spaces.
-    public var scopes: String = ""
+    public var scopes: String
     /// The IMAP server, in the format of `Mailbox.imap`.
-    public var imap: String = ""
+    public var imap: String
     /// The SMTP server, in the format of `Mailbox.smtp`.
-    public var smtp: String = ""
+    public var smtp: String
     /// The application's id.
-    public var clientID: String = ""
+    public var clientID: String
 
-    public init() {}
+    public init(
+        name: String = "",
+        authorizeURL: String = "",
+        tokenURL: String = "",
+        scopes: String = "",
+        imap: String = "",
+        smtp: String = "",
+        clientID: String = ""
+    ) {
+        self.name = name
+        self.authorizeURL = authorizeURL
+        self.tokenURL = tokenURL
+        self.scopes = scopes
+        self.imap = imap
+        self.smtp = smtp
+        self.clientID = clientID
+    }
 
     public func writeFields(to writer: inout ProtoWriter) {
         writer.plain(7, self.clientID)
@@ -233,40 +249,70 @@ public struct MailProvider: Hashable, Sendable, CallMessage {
         self.clientID = try reader.plain(7)
     }
 
+    public static func == (left: Self, right: Self) -> Bool {
+        guard left.name.hasSameBytes(as: right.name) else { return false }
+        guard left.authorizeURL.hasSameBytes(as: right.authorizeURL) else { return false }
+        guard left.tokenURL.hasSameBytes(as: right.tokenURL) else { return false }
+        guard left.scopes.hasSameBytes(as: right.scopes) else { return false }
+        guard left.imap.hasSameBytes(as: right.imap) else { return false }
+        guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
+        guard left.clientID.hasSameBytes(as: right.clientID) else { return false }
+        return true
+    }
+
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "authorize_url", 3: "token_url", 4: "scopes", 5: "imap", 6: "smtp", 7: "client_id"] }
 }
 
-/// Has no fields.
-public struct ListMailboxesRequest: Hashable, Sendable, CallMessage {
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-    }
-}
-
-/// All mailboxes and providers.
+/// A page of mailboxes.
 public struct ListMailboxesResponse: Hashable, Sendable, CallMessage {
-    /// Sorted by address; at most 50.
+    /// Sorted by address. There are at most 50.
     public var mailboxes: [Mailbox] = []
-    /// Sorted by name.
-    public var providers: [MailProvider] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(2, self.providers)
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.mailboxes)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.mailboxes = try reader.repeated(1)
-        self.providers = try reader.repeated(2)
+        self.nextPageToken = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailboxes", 2: "providers"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailboxes", 2: "next_page_token", 3: "directory_version"] }
+}
+
+/// A page of OAuth providers.
+public struct ListProvidersResponse: Hashable, Sendable, CallMessage {
+    /// Sorted by name.
+    public var providers: [MailProvider] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.nextPageToken)
+        writer.repeated(1, self.providers)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.providers = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "providers", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A mailbox to connect.
@@ -279,10 +325,17 @@ public struct PutMailboxRequest: Hashable, Sendable, CallMessage {
     public var redirectUri: String = ""
     /// The password for sending, if it differs from `password`.
     public var smtpPassword: String = ""
+    /// If true, the call fails with the kind `exists` if the address is connected.
+    public var createOnly: Bool = false
+    /// The mailbox's present address. It must be connected, and can't get another address. Connect the
+    /// other mailbox instead.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(6, self.renameFrom)
+        writer.plain(5, self.createOnly)
         writer.plain(4, self.smtpPassword)
         writer.plain(3, self.redirectUri)
         writer.plain(2, self.password)
@@ -294,9 +347,11 @@ public struct PutMailboxRequest: Hashable, Sendable, CallMessage {
         self.password = try reader.plain(2)
         self.redirectUri = try reader.plain(3)
         self.smtpPassword = try reader.plain(4)
+        self.createOnly = try reader.plain(5)
+        self.renameFrom = try reader.plain(6)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "password", 3: "redirect_uri", 4: "smtp_password"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "mailbox", 2: "password", 3: "redirect_uri", 4: "smtp_password", 5: "create_only", 6: "rename_from"] }
 }
 
 /// The result of connecting a mailbox. It says whether an OAuth sign-in is still needed.
@@ -349,10 +404,17 @@ public struct PutProviderRequest: Hashable, Sendable, CallMessage {
     public var provider: MailProvider = .init()
     /// The application's secret.
     public var clientSecret: String = ""
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The provider's present name, to rename it. It must exist, and the new name must be free. Its
+    /// mailboxes follow.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.renameFrom)
+        writer.plain(3, self.createOnly)
         writer.plain(2, self.clientSecret)
         writer.unlessEmpty(1, self.provider)
     }
@@ -360,9 +422,11 @@ public struct PutProviderRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         if let value: MailProvider = try reader.optional(1) { self.provider = value }
         self.clientSecret = try reader.plain(2)
+        self.createOnly = try reader.plain(3)
+        self.renameFrom = try reader.plain(4)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "provider", 2: "client_secret"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "provider", 2: "client_secret", 3: "create_only", 4: "rename_from"] }
 }
 
 /// A request to send a test mail from a mailbox to itself. The mail creates a case when it arrives.
@@ -442,11 +506,13 @@ public struct TestStep: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Mailboxes`.
 package enum MailboxesMethods {
-    package static let list = ProtocolMethod<ListMailboxesRequest, ListMailboxesResponse>(path: "/casecluster.v1.Mailboxes/List")
+    package static let list = ProtocolMethod<ListDirectoryRequest, ListMailboxesResponse>(path: "/casecluster.v1.Mailboxes/List")
     package static let put = ProtocolMethod<PutMailboxRequest, PutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Put")
     package static let authorize = ProtocolMethod<AuthorizeRequest, PutMailboxResponse>(path: "/casecluster.v1.Mailboxes/Authorize")
     package static let chooseImports = ProtocolMethod<ImportMailboxRequest, DirectoryReceipt>(path: "/casecluster.v1.Mailboxes/ChooseImports")
     package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Mailboxes/Remove")
+    package static let listProviders = ProtocolMethod<ListDirectoryRequest, ListProvidersResponse>(path: "/casecluster.v1.Mailboxes/ListProviders")
     package static let putProvider = ProtocolMethod<PutProviderRequest, DirectoryReceipt>(path: "/casecluster.v1.Mailboxes/PutProvider")
+    package static let removeProvider = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Mailboxes/RemoveProvider")
     package static let test = ProtocolMethod<TestMailboxRequest, TestMailboxResponse>(path: "/casecluster.v1.Mailboxes/Test")
 }

@@ -142,6 +142,26 @@ public enum Priority: UInt8, ProtoEnumeration {
     }
 }
 
+/// A time that an SLA target limits.
+public enum SLAMetric: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The time to the first reply by staff.
+    case firstResponse = 1
+    /// The time to each later reply, from the customer's message.
+    case nextResponse = 2
+    /// The time to the resolution. The time in which a case is parked or pending does not count.
+    case resolution = 3
+
+    public var label: String {
+        switch self {
+        case .firstResponse: "first-response"
+        case .nextResponse: "next-response"
+        case .resolution: "resolution"
+        }
+    }
+}
+
 /// The group in which a work list shows a case. It tells whose turn it is.
 public enum WorkStage: UInt8, ProtoEnumeration {
     public typealias RawValue = UInt8

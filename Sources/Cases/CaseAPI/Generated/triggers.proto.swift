@@ -273,37 +273,30 @@ public struct Trigger: Hashable, Sendable, ProtoMessage, CustomReflectable {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "position", 3: "disabled", 10: "from", 11: "to", 12: "channels", 13: "words", 14: "header", 15: "header_value", 16: "companies", 17: "outside_hours", 30: "queue", 31: "priority", 32: "tags", 33: "fields", 34: "acknowledgement", 35: "no_acknowledgement", 36: "no_ai_agent", 37: "trash"] }
 }
 
-/// No options yet.
-public struct ListTriggersRequest: Hashable, Sendable, CallMessage {
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-    }
-}
-
-/// All triggers.
+/// A page of triggers.
 public struct ListTriggersResponse: Hashable, Sendable, CallMessage {
     /// In the order in which they run.
     public var triggers: [Trigger] = []
-    /// The directory version at which the list was read.
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
+    /// The directory version at which the page was read.
     public var directoryVersion: UInt64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(2, self.directoryVersion)
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.triggers)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.triggers = try reader.allKnown(1)
-        self.directoryVersion = try reader.plain(2)
+        self.nextPageToken = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "triggers", 2: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "triggers", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// Adds, replaces or moves a trigger. A refusal names the field, such as `trigger.words`, or
@@ -311,18 +304,22 @@ public struct ListTriggersResponse: Hashable, Sendable, CallMessage {
 public struct PutTriggerRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete trigger. Required.
+    /// The complete trigger.
     public var trigger: Trigger = .init()
-    /// See PutPrincipalRequest.
-    public var onlyNew: Bool = false
-    /// See PutPrincipalRequest.
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The `directory_version` of the list that you read. If the directory has changed since, the call
+    /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 = 0
+    /// The trigger's present name, to rename it. It must exist, and the new name must be free.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.renameFrom)
         writer.plain(4, self.directoryVersion)
-        writer.plain(3, self.onlyNew)
+        writer.plain(3, self.createOnly)
         writer.unlessEmpty(2, self.trigger)
         writer.plain(1, self.idempotencyKey)
     }
@@ -330,11 +327,12 @@ public struct PutTriggerRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: Trigger = try reader.optional(2) { self.trigger = value }
-        self.onlyNew = try reader.plain(3)
+        self.createOnly = try reader.plain(3)
         self.directoryVersion = try reader.plain(4)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "trigger", 3: "only_new", 4: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "trigger", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// A request to try a trigger on the latest cases.
@@ -419,7 +417,7 @@ public struct TriggerMatch: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Triggers`.
 package enum TriggersMethods {
-    package static let list = ProtocolMethod<ListTriggersRequest, ListTriggersResponse>(path: "/casecluster.v1.Triggers/List")
+    package static let list = ProtocolMethod<ListDirectoryRequest, ListTriggersResponse>(path: "/casecluster.v1.Triggers/List")
     package static let put = ProtocolMethod<PutTriggerRequest, DirectoryReceipt>(path: "/casecluster.v1.Triggers/Put")
     package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Triggers/Remove")
     package static let test = ProtocolMethod<TestTriggerRequest, TestTriggerResponse>(path: "/casecluster.v1.Triggers/Test")

@@ -97,18 +97,18 @@ public struct SavedView: Hashable, Sendable, ProtoMessage {
 public struct PutViewRequest: Hashable, Sendable, CallMessage {
     /// Makes retries safe. See CreateRequest.idempotency_key.
     public var idempotencyKey: String = ""
-    /// The complete view. Required.
+    /// The complete view.
     public var view: SavedView = .init()
-    /// If true, the request fails when a view has that name.
-    public var onlyNew: Bool = false
-    /// The view's present name, to change or rename a view that must exist. The new name must be free.
-    public var replaces: String = ""
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool = false
+    /// The view's present name, to rename it. It must exist, and the new name must be free.
+    public var renameFrom: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(4, self.replaces)
-        writer.plain(3, self.onlyNew)
+        writer.plain(5, self.renameFrom)
+        writer.plain(3, self.createOnly)
         writer.unlessEmpty(2, self.view)
         writer.plain(1, self.idempotencyKey)
     }
@@ -116,11 +116,11 @@ public struct PutViewRequest: Hashable, Sendable, CallMessage {
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.idempotencyKey = try reader.plain(1)
         if let value: SavedView = try reader.optional(2) { self.view = value }
-        self.onlyNew = try reader.plain(3)
-        self.replaces = try reader.plain(4)
+        self.createOnly = try reader.plain(3)
+        self.renameFrom = try reader.plain(5)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "view", 3: "only_new", 4: "replaces"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "view", 3: "create_only", 5: "rename_from"] }
 }
 
 /// Removes a view.
@@ -149,33 +149,30 @@ public struct RemoveViewRequest: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "name", 3: "shared"] }
 }
 
-/// A request for the caller's views.
-public struct ListViewsRequest: Hashable, Sendable, CallMessage {
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-    }
-}
-
-/// The views that the caller has.
+/// A page of the views that the caller has.
 public struct ListViewsResponse: Hashable, Sendable, CallMessage {
-    /// The caller's own views, then the shared ones, each sorted by name. At most 20 and 30.
+    /// The caller's own views, then the shared ones, each sorted by name. There are at most 20 and 30.
     public var views: [SavedView] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.views)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.views = try reader.allKnown(1)
+        self.nextPageToken = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "views"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "views", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// A view in the sidebar of the agents' web UI.

@@ -589,33 +589,30 @@ public struct WebhookDelivery: Hashable, Sendable, ProtoMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "event_id", 2: "type", 3: "case_id", 4: "at", 5: "attempt", 6: "status", 7: "problem", 8: "customer_id", 9: "refusals", 330: "case_number"] }
 }
 
-/// Has no fields.
-public struct ListWebhooksRequest: Hashable, Sendable, CallMessage {
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-    }
-
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-    }
-}
-
-/// All webhooks.
+/// A page of webhooks.
 public struct ListWebhooksResponse: Hashable, Sendable, CallMessage {
-    /// The webhooks.
+    /// Sorted by name.
     public var webhooks: [Webhook] = []
+    /// The `page_token` of the next page. Null on the last page.
+    public var nextPageToken: String = ""
+    /// The directory version at which the page was read.
+    public var directoryVersion: UInt64 = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.directoryVersion)
+        writer.plain(2, self.nextPageToken)
         writer.repeated(1, self.webhooks)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
         self.webhooks = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+        self.directoryVersion = try reader.plain(3)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "webhooks"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "webhooks", 2: "next_page_token", 3: "directory_version"] }
 }
 
 /// Adds or replaces a webhook.
@@ -623,14 +620,16 @@ public struct PutWebhookRequest: Hashable, Sendable, CallMessage, CustomReflecta
     struct Fields: Hashable, Sendable {
         internal var idempotencyKey: String = ""
         internal var webhook: Webhook = .init()
-        internal var onlyNew: Bool = false
+        internal var createOnly: Bool = false
         internal var directoryVersion: UInt64 = 0
+        internal var renameFrom: String = ""
 
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(5, self.renameFrom)
             writer.plain(4, self.directoryVersion)
-            writer.plain(3, self.onlyNew)
+            writer.plain(3, self.createOnly)
             writer.unlessEmpty(2, self.webhook)
             writer.plain(1, self.idempotencyKey)
         }
@@ -638,8 +637,9 @@ public struct PutWebhookRequest: Hashable, Sendable, CallMessage, CustomReflecta
         internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
             self.idempotencyKey = try reader.plain(1)
             if let value: Webhook = try reader.optional(2) { self.webhook = value }
-            self.onlyNew = try reader.plain(3)
+            self.createOnly = try reader.plain(3)
             self.directoryVersion = try reader.plain(4)
+            self.renameFrom = try reader.plain(5)
         }
     }
 
@@ -650,20 +650,27 @@ public struct PutWebhookRequest: Hashable, Sendable, CallMessage, CustomReflecta
         get { box.value.idempotencyKey }
         _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
     }
-    /// The complete webhook. Required.
+    /// The complete webhook.
     public var webhook: Webhook {
         get { box.value.webhook }
         _modify { Box.makeUnique(&box); yield &box.value.webhook }
     }
-    /// See PutPrincipalRequest.
-    public var onlyNew: Bool {
-        get { box.value.onlyNew }
-        _modify { Box.makeUnique(&box); yield &box.value.onlyNew }
+    /// If true, the call fails with the kind `exists` if the name is taken.
+    public var createOnly: Bool {
+        get { box.value.createOnly }
+        _modify { Box.makeUnique(&box); yield &box.value.createOnly }
     }
-    /// See PutPrincipalRequest.
+    /// The `directory_version` of the list that you read. If the directory has changed since, the call
+    /// fails with the kind `directory-changed`. Leave it out to skip the check.
     public var directoryVersion: UInt64 {
         get { box.value.directoryVersion }
         _modify { Box.makeUnique(&box); yield &box.value.directoryVersion }
+    }
+    /// The webhook's present name, to rename it. It must exist, and the new name must be free. It
+    /// keeps its secret and its waiting events.
+    public var renameFrom: String {
+        get { box.value.renameFrom }
+        _modify { Box.makeUnique(&box); yield &box.value.renameFrom }
     }
 
     public init(
@@ -677,7 +684,7 @@ public struct PutWebhookRequest: Hashable, Sendable, CallMessage, CustomReflecta
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "webhook", 3: "only_new", 4: "directory_version"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "webhook", 3: "create_only", 4: "directory_version", 5: "rename_from"] }
 }
 
 /// Names a webhook.
@@ -854,7 +861,7 @@ public struct SkipEventRequest: Hashable, Sendable, CallMessage {
 
 /// The methods of `casecluster.v1.Webhooks`.
 package enum WebhooksMethods {
-    package static let list = ProtocolMethod<ListWebhooksRequest, ListWebhooksResponse>(path: "/casecluster.v1.Webhooks/List")
+    package static let list = ProtocolMethod<ListDirectoryRequest, ListWebhooksResponse>(path: "/casecluster.v1.Webhooks/List")
     package static let put = ProtocolMethod<PutWebhookRequest, DirectoryReceipt>(path: "/casecluster.v1.Webhooks/Put")
     package static let remove = ProtocolMethod<NameRequest, DirectoryReceipt>(path: "/casecluster.v1.Webhooks/Remove")
     package static let secret = ProtocolMethod<WebhookSecretRequest, WebhookSecretResponse>(path: "/casecluster.v1.Webhooks/Secret")

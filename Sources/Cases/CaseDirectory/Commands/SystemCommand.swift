@@ -38,13 +38,13 @@ package enum SystemAccess {
         case .beginSession(let token):
             TextKey(token.principal.rawValue) == TextKey(principal.rawValue)
         case .endSession(let subject, _): TextKey(subject.rawValue) == TextKey(principal.rawValue)
-        case .putArticle(let article):
+        case .putItem(.article(let article), _):
             entry.mayPublish || role == .agent && !article.isPublic
         case .putView(let view, _), .removeView(let view): view.isEditable(by: entry)
         case .addQuestion: entry.mayPublish || role == .agent
         // Commands that edit no item are the cluster's own.
         default:
-            DirectoryEdit(command)?.target.type.kind.editors.contains {
+            command.target?.type.directoryKind.editors.contains {
                 $0 == .admin ? entry.isAdmin : $0 == role
             } ?? false
         }
@@ -58,7 +58,7 @@ extension SystemState {
         guard let entry = self.principal(principal) else {
             return .notFound(field: "principal", id: principal.rawValue)
         }
-        if case .putArticle(let new) = command, article(new.name)?.isPublic == true,
+        if case .putItem(.article(let new), _) = command, article(new.name)?.isPublic == true,
             !entry.mayPublish
         {
             return .forbidden(role: entry.role)

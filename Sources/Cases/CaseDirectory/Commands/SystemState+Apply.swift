@@ -138,17 +138,17 @@ extension SystemState {
                 settings.value(of: $0.name)?.hasSameBytes(as: $0.value) == true
             }
             guard isCurrent else { throw .directoryChanged(current: meta.directoryVersion) }
+        case (.isNew, _) where !command.oldName.isEmpty:
+            throw .invalid(field: "rename_from", reason: "can't go with create_only")
         case (.isNew, .putView(let new, _)):
             guard viewTable[TextKey(new.name)]?.view.name != new.view.name else {
                 throw .exists(field: "view.name", id: new.view.name)
             }
-        case (.isNew, _):
-            // No other command overwrites an entry.
-            if case .put = DirectoryEdit(command), let row = auditedRow(of: command),
-                row.record != nil
-            {
-                throw .exists(field: "\(row.subject.label).name", id: row.name)
+        case (.isNew, .putItem), (.isNew, .putPrincipal), (.isNew, .putMailbox):
+            if let (type, name) = command.target, auditedRow(of: command)?.record != nil {
+                throw type.directoryKind.exists(name)
             }
+        case (.isNew, _): break  // No other command overwrites an entry.
         case (.wasRemoved, .putPrincipal(let entry)):
             guard formerNames[TextKey(entry.id.rawValue)] != nil else {
                 throw .notFound(field: "name", id: entry.id.rawValue)
@@ -184,17 +184,13 @@ extension SystemState {
         case .reportShard(let shard, let voters, let learners, let configurationIndex):
             try report(shard, voters, learners, configurationIndex)
         case .setSettings(let pairs): try set(pairs)
+        case .putItem(let row, let oldName): try put(row, renaming: oldName, by: actor)
+        case .removeItem(let subject, let name): try remove(subject, named: name)
         case .putMailbox(let mailbox, let queue): try put(mailbox, for: queue)
         case .updateMailbox(let old, let new): try update(old, to: new)
-        case .putReply(let reply) where reply.isRemoval: try remove(reply)
-        case .putView(let view, let oldName): try put(view, replacing: oldName)
+        case .putView(let view, let oldName): try put(view, renaming: oldName)
         case .removeView(let view): try remove(view)
-        case .putArticle(let article): try put(article, by: actor)
         case .addQuestion(let question, let name): try add(question, toArticle: name, by: actor)
-        case .removeArticle(let name): try removeArticle(named: name)
-        case .putTrigger(let trigger): try place(trigger)
-        case .removeTrigger(let name): try removeTrigger(named: name)
-        case .blockSender(let sender): try block(sender, by: actor)
         case .advanceWebhook(let name, let progress): try advance(webhook: name, to: progress)
         case .skipEvent(let id, let name): try skip(event: id, ofWebhook: name)
         case .putBackup(let plan): put(plan)
@@ -235,13 +231,6 @@ extension SystemState {
             try markNotified(principal, generation: generation, shard: shard)
         case .raiseClusterVersion(let version): try raise(to: version)
         case .reportVersion(let node, let known): try report(known, of: node)
-        default: try edit(command)
         }
-    }
-
-    private mutating func remove(_ reply: CannedReply) throws(SystemRefusal) -> String {
-        var reply = reply
-        try reply.validate(in: self)
-        return try remove(CannedReply.self, named: reply.name)
     }
 }

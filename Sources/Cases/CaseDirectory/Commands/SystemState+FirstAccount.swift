@@ -20,7 +20,7 @@ extension SystemState {
         // Work on a copy, because a refused command must change nothing.
         var next = self
         for command: SystemCommand in [
-            .putPrincipal(account), .setSettings(first.settings), .putTeam(team), .putQueue(queue),
+            .putPrincipal(account), .setSettings(first.settings), .put(team), .put(queue),
             .issueToken(first.token),
         ] {
             let row = next.auditedRow(of: command)

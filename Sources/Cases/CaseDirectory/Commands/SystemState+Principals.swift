@@ -43,7 +43,7 @@ extension SystemState {
 
     mutating func remove(_ id: PrincipalID, index: LogIndex) throws(SystemRefusal) -> String {
         guard let entry = principal(id) else {
-            throw .notFound(field: "principal.name", id: id.rawValue)
+            throw .notFound(field: "name", id: id.rawValue)
         }
         if entry.role == .admin { try checkLoss(ofAdmin: id) }
         for token in tokens(of: id) { erase(.token(token)) }
@@ -62,7 +62,7 @@ extension SystemState {
     /// out. A change of role counts, because it ends their sessions. The role admin may still make
     /// such a change: its token is a way back in.
     func checkOwnAccess(_ command: SystemCommand, by id: PrincipalID?) throws(SystemRefusal) {
-        guard let (type, name) = DirectoryEdit(command)?.target, type == DirectoryEntry.self,
+        guard let (type, name) = command.target, type == DirectoryEntry.self,
             let me = id.flatMap(principal), me.hasAdminPermission,
             TextKey(name) == TextKey(me.name)
         else { return }

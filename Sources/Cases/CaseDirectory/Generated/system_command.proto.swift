@@ -131,16 +131,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case reportShard(shard: ShardID, voters: [NodeID], learners: [NodeID], configurationIndex: LogIndex)
     /// Changes settings atomically. An empty value restores the default.
     case setSettings([NamedValue])
-    /// Adds or replaces a team.
-    case putTeam(TeamRecord)
-    /// Removes a team that nothing refers to.
-    case removeTeam(TeamID)
-    /// Adds or replaces a queue.
-    case putQueue(WorkQueue)
-    /// Removes a queue that nothing refers to.
-    case removeQueue(QueueID)
-    /// Adds or replaces a saved reply. One without text and steps is removed.
-    case putReply(CannedReply)
+    /// Adds, replaces or renames a `DirectoryItem`. Principals, mailboxes and views have commands of
+    /// their own.
+    case putItem(SystemRecord, renameFrom: String)
+    /// Removes a `DirectoryItem` that nothing refers to, except a principal or a view.
+    case removeItem(DirectoryChangeRecord.Subject, String)
     /// Adds or replaces a principal. If a previously removed principal is added again, every shard
     /// is notified.
     case putPrincipal(DirectoryEntry)
@@ -179,11 +174,9 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case reportVersion(NodeID, known: ClusterVersion)
     /// Adds or replaces a mailbox, and adds the mailbox's address to its queue.
     case putMailbox(MailboxRecord, queue: QueueID)
-    case removeMailbox(String)
     /// Stores a mailbox's renewed token, error or test result. Has no effect if the mailbox has
     /// changed since the node read it as `old`.
     case updateMailbox(old: MailboxRecord, new: MailboxRecord)
-    case putProvider(MailProviderRecord)
     /// Drains a node for maintenance, which moves leadership and clients away from it, or ends the
     /// drain. Only one node is drained at a time.
     case drainMember(NodeID, isDrained: Bool)
@@ -221,35 +214,16 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
     case rotateTokenKey([UInt8])
     /// Ends one session of a customer, or all that have begun so far.
     case endCustomerSessions(SHA256Digest, only: CustomerSession?)
-    /// Adds or replaces a widget. Without a signing key, it keeps the one that it has.
-    case putWidget(WidgetRecord)
-    case removeWidget(String)
-    case putWebhook(WebhookRecord)
-    case removeWebhook(String)
     /// Raises a webhook's positions, replaces its failing events, and adds to those that are set
     /// aside and to its latest deliveries. Without positions it reports a test or a resent event.
     case advanceWebhook(String, WebhookProgress)
     /// Moves a webhook past a failing event, or drops one that is set aside.
     case skipEvent(String, webhook: String)
-    /// Adds, replaces or moves a trigger. The positions of all stay consecutive.
-    case putTrigger(Trigger)
-    case removeTrigger(String)
-    /// Blocks a sender. The time and a caller's name are filled in when it is applied.
-    case blockSender(BlockedSenderRecord)
-    case unblockSender(String)
-    case putField(CustomFieldRecord)
-    case removeField(String)
     /// Adds, replaces or renames a saved view.
-    case putView(ViewRecord, replaces: String)
+    case putView(ViewRecord, renameFrom: String)
     /// Removes the view with this person and name.
     case removeView(ViewRecord)
-    /// Adds or replaces an article, and keeps the version that it replaces.
-    case putArticle(ArticleRecord)
-    /// Removes an article with its earlier versions.
-    case removeArticle(String)
     case addQuestion(String, article: String)
-    case putLogo(LogoRecord)
-    case removeLogo
     case setPreferences(PrincipalID, Preferences)
     /// The coordinator asks for the right to send a person one email. It is refused within
     /// `SystemLimits.notificationInterval` of the last one.
@@ -268,11 +242,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .placeShards: 6
         case .reportShard: 7
         case .setSettings: 8
-        case .putTeam: 9
-        case .removeTeam: 10
-        case .putQueue: 11
-        case .removeQueue: 12
-        case .putReply: 13
+        case .putItem: 9
+        case .removeItem: 10
         case .putPrincipal: 14
         case .removePrincipal: 15
         case .setPresence: 16
@@ -289,9 +260,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .raiseClusterVersion: 27
         case .reportVersion: 28
         case .putMailbox: 29
-        case .removeMailbox: 30
         case .updateMailbox: 31
-        case .putProvider: 32
         case .drainMember: 33
         case .putBackup: 34
         case .stopBackup: 35
@@ -310,25 +279,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case .renewSession: 51
         case .rotateTokenKey: 52
         case .endCustomerSessions: 53
-        case .putWidget: 90
-        case .removeWidget: 91
-        case .putWebhook: 100
-        case .removeWebhook: 101
         case .advanceWebhook: 102
         case .skipEvent: 103
-        case .putTrigger: 110
-        case .removeTrigger: 111
-        case .blockSender: 120
-        case .unblockSender: 121
-        case .putField: 150
-        case .removeField: 151
         case .putView: 140
         case .removeView: 141
-        case .putArticle: 160
-        case .removeArticle: 161
         case .addQuestion: 162
-        case .putLogo: 232
-        case .removeLogo: 233
         case .setPreferences: 240
         case .beginNotification: 241
         case .markNotified: 242
@@ -366,16 +321,16 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             let end = writer.count
             writer.repeated(1, value1)
             writer.nest(8, since: end)
-        case .putTeam(let value9):
-            writer.put(9, value9)
-        case .removeTeam(let value10):
-            writer.put(10, value10)
-        case .putQueue(let value11):
-            writer.put(11, value11)
-        case .removeQueue(let value12):
-            writer.put(12, value12)
-        case .putReply(let value13):
-            writer.put(13, value13)
+        case .putItem(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(9, since: end)
+        case .removeItem(let value1, let value2):
+            let end = writer.count
+            writer.plain(2, value2)
+            writer.plain(1, value1)
+            writer.nest(10, since: end)
         case .putPrincipal(let value14):
             writer.put(14, value14)
         case .removePrincipal(let value15):
@@ -436,15 +391,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(29, since: end)
-        case .removeMailbox(let value30):
-            writer.put(30, value30)
         case .updateMailbox(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(31, since: end)
-        case .putProvider(let value32):
-            writer.put(32, value32)
         case .drainMember(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
@@ -504,14 +455,6 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.optional(2, value2)
             writer.plain(1, value1)
             writer.nest(53, since: end)
-        case .putWidget(let value90):
-            writer.put(90, value90)
-        case .removeWidget(let value91):
-            writer.put(91, value91)
-        case .putWebhook(let value100):
-            writer.put(100, value100)
-        case .removeWebhook(let value101):
-            writer.put(101, value101)
         case .advanceWebhook(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
@@ -522,18 +465,6 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(103, since: end)
-        case .putTrigger(let value110):
-            writer.put(110, value110)
-        case .removeTrigger(let value111):
-            writer.put(111, value111)
-        case .blockSender(let value120):
-            writer.put(120, value120)
-        case .unblockSender(let value121):
-            writer.put(121, value121)
-        case .putField(let value150):
-            writer.put(150, value150)
-        case .removeField(let value151):
-            writer.put(151, value151)
         case .putView(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
@@ -541,20 +472,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             writer.nest(140, since: end)
         case .removeView(let value141):
             writer.put(141, value141)
-        case .putArticle(let value160):
-            writer.put(160, value160)
-        case .removeArticle(let value161):
-            writer.put(161, value161)
         case .addQuestion(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
             writer.plain(1, value1)
             writer.nest(162, since: end)
-        case .putLogo(let value232):
-            writer.put(232, value232)
-        case .removeLogo:
-            let end = writer.count
-            writer.nest(233, since: end)
         case .setPreferences(let value1, let value2):
             let end = writer.count
             writer.plain(2, value2)
@@ -601,15 +523,15 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             try reader.leave(outer)
             try reader.advance()
         case 9:
-            self = .putTeam(try reader.take())
+            let outer = try reader.enter()
+            self = .putItem(try reader.plain(1), renameFrom: try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         case 10:
-            self = .removeTeam(try reader.take())
-        case 11:
-            self = .putQueue(try reader.take())
-        case 12:
-            self = .removeQueue(try reader.take())
-        case 13:
-            self = .putReply(try reader.take())
+            let outer = try reader.enter()
+            self = .removeItem(try reader.plain(1), try reader.plain(2))
+            try reader.leave(outer)
+            try reader.advance()
         case 14:
             self = .putPrincipal(try reader.take())
         case 15:
@@ -666,15 +588,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .putMailbox(try reader.plain(1), queue: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
-        case 30:
-            self = .removeMailbox(try reader.take())
         case 31:
             let outer = try reader.enter()
             self = .updateMailbox(old: try reader.plain(1), new: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
-        case 32:
-            self = .putProvider(try reader.take())
         case 33:
             let outer = try reader.enter()
             self = .drainMember(try reader.plain(1), isDrained: try reader.plain(2))
@@ -738,14 +656,6 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .endCustomerSessions(try reader.plain(1), only: try reader.optional(2))
             try reader.leave(outer)
             try reader.advance()
-        case 90:
-            self = .putWidget(try reader.take())
-        case 91:
-            self = .removeWidget(try reader.take())
-        case 100:
-            self = .putWebhook(try reader.take())
-        case 101:
-            self = .removeWebhook(try reader.take())
         case 102:
             let outer = try reader.enter()
             self = .advanceWebhook(try reader.plain(1), try reader.plain(2))
@@ -756,39 +666,16 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
             self = .skipEvent(try reader.plain(1), webhook: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
-        case 110:
-            self = .putTrigger(try reader.take())
-        case 111:
-            self = .removeTrigger(try reader.take())
-        case 120:
-            self = .blockSender(try reader.take())
-        case 121:
-            self = .unblockSender(try reader.take())
-        case 150:
-            self = .putField(try reader.take())
-        case 151:
-            self = .removeField(try reader.take())
         case 140:
             let outer = try reader.enter()
-            self = .putView(try reader.plain(1), replaces: try reader.plain(2))
+            self = .putView(try reader.plain(1), renameFrom: try reader.plain(2))
             try reader.leave(outer)
             try reader.advance()
         case 141:
             self = .removeView(try reader.take())
-        case 160:
-            self = .putArticle(try reader.take())
-        case 161:
-            self = .removeArticle(try reader.take())
         case 162:
             let outer = try reader.enter()
             self = .addQuestion(try reader.plain(1), article: try reader.plain(2))
-            try reader.leave(outer)
-            try reader.advance()
-        case 232:
-            self = .putLogo(try reader.take())
-        case 233:
-            let outer = try reader.enter()
-            self = .removeLogo
             try reader.leave(outer)
             try reader.advance()
         case 240:
@@ -818,11 +705,8 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.placeShards(let left1, let left2), .placeShards(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.reportShard(let left1, let left2, let left3, let left4), .reportShard(let right1, let right2, let right3, let right4)): return left1 == right1 && left2 == right2 && left3 == right3 && left4 == right4
         case (.setSettings(let left1), .setSettings(let right1)): return left1 == right1
-        case (.putTeam(let left9), .putTeam(let right9)): return left9 == right9
-        case (.removeTeam(let left10), .removeTeam(let right10)): return left10 == right10
-        case (.putQueue(let left11), .putQueue(let right11)): return left11 == right11
-        case (.removeQueue(let left12), .removeQueue(let right12)): return left12 == right12
-        case (.putReply(let left13), .putReply(let right13)): return left13 == right13
+        case (.putItem(let left1, let left2), .putItem(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
+        case (.removeItem(let left1, let left2), .removeItem(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
         case (.putPrincipal(let left14), .putPrincipal(let right14)): return left14 == right14
         case (.removePrincipal(let left15), .removePrincipal(let right15)): return left15 == right15
         case (.setPresence(let left1, let left2), .setPresence(let right1, let right2)): return left1 == right1 && left2 == right2
@@ -839,9 +723,7 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.raiseClusterVersion(let left27), .raiseClusterVersion(let right27)): return left27 == right27
         case (.reportVersion(let left1, let left2), .reportVersion(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.putMailbox(let left1, let left2), .putMailbox(let right1, let right2)): return left1 == right1 && left2 == right2
-        case (.removeMailbox(let left30), .removeMailbox(let right30)): return left30.hasSameBytes(as: right30)
         case (.updateMailbox(let left1, let left2), .updateMailbox(let right1, let right2)): return left1 == right1 && left2 == right2
-        case (.putProvider(let left32), .putProvider(let right32)): return left32 == right32
         case (.drainMember(let left1, let left2), .drainMember(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.putBackup(let left34), .putBackup(let right34)): return left34 == right34
         case (.reportBackup(let left36), .reportBackup(let right36)): return left36 == right36
@@ -857,24 +739,11 @@ package enum SystemCommand: Hashable, Sendable, ProtoMessage {
         case (.renewSession(let left51), .renewSession(let right51)): return left51.hasSameBytes(as: right51)
         case (.rotateTokenKey(let left52), .rotateTokenKey(let right52)): return left52 == right52
         case (.endCustomerSessions(let left1, let left2), .endCustomerSessions(let right1, let right2)): return left1 == right1 && left2 == right2
-        case (.putWidget(let left90), .putWidget(let right90)): return left90 == right90
-        case (.removeWidget(let left91), .removeWidget(let right91)): return left91.hasSameBytes(as: right91)
-        case (.putWebhook(let left100), .putWebhook(let right100)): return left100 == right100
-        case (.removeWebhook(let left101), .removeWebhook(let right101)): return left101.hasSameBytes(as: right101)
         case (.advanceWebhook(let left1, let left2), .advanceWebhook(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2 == right2
         case (.skipEvent(let left1, let left2), .skipEvent(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
-        case (.putTrigger(let left110), .putTrigger(let right110)): return left110 == right110
-        case (.removeTrigger(let left111), .removeTrigger(let right111)): return left111.hasSameBytes(as: right111)
-        case (.blockSender(let left120), .blockSender(let right120)): return left120 == right120
-        case (.unblockSender(let left121), .unblockSender(let right121)): return left121.hasSameBytes(as: right121)
-        case (.putField(let left150), .putField(let right150)): return left150 == right150
-        case (.removeField(let left151), .removeField(let right151)): return left151.hasSameBytes(as: right151)
         case (.putView(let left1, let left2), .putView(let right1, let right2)): return left1 == right1 && left2.hasSameBytes(as: right2)
         case (.removeView(let left141), .removeView(let right141)): return left141 == right141
-        case (.putArticle(let left160), .putArticle(let right160)): return left160 == right160
-        case (.removeArticle(let left161), .removeArticle(let right161)): return left161.hasSameBytes(as: right161)
         case (.addQuestion(let left1, let left2), .addQuestion(let right1, let right2)): return left1.hasSameBytes(as: right1) && left2.hasSameBytes(as: right2)
-        case (.putLogo(let left232), .putLogo(let right232)): return left232 == right232
         case (.setPreferences(let left1, let left2), .setPreferences(let right1, let right2)): return left1 == right1 && left2 == right2
         case (.beginNotification(let left241), .beginNotification(let right241)): return left241 == right241
         case (.markNotified(let left1, let left2), .markNotified(let right1, let right2)): return left1 == right1 && left2 == right2

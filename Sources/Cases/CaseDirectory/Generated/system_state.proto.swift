@@ -21,7 +21,7 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case result(RememberedResult)
     /// The name of a removed principal. It is never reused.
     case formerName(PrincipalID)
-    case reply(CannedReply)
+    case reply(SavedReply)
     /// A directory change. It is kept only in the store, not in the in-memory state.
     case change(DirectoryChangeRecord)
     case mailbox(MailboxRecord)
@@ -30,8 +30,8 @@ package enum SystemRecord: Hashable, Sendable, ProtoMessage {
     case restoration(Restoration)
     case verification(Verification)
     case widget(WidgetRecord)
-    case blockedSender(BlockedSenderRecord)
-    case field(CustomFieldRecord)
+    case blockedSender(BlockedSender)
+    case field(CustomField)
     case webhook(WebhookRecord)
     case view(ViewRecord)
     case tokenKey(TokenKey)
@@ -754,45 +754,6 @@ package struct WorkQueue: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// A text that staff send often.
-package struct CannedReply: Hashable, Sendable, ProtoMessage {
-    /// The unique name by which staff select the reply.
-    package var name: String
-    /// The text. The placeholders `{customer}` and `{agent}` are replaced with names.
-    package var text: String
-    /// Nil if the reply is no macro.
-    package var steps: MacroSteps?
-
-    package init(
-        name: String = "",
-        text: String = "",
-        steps: MacroSteps? = nil
-    ) {
-        self.name = name
-        self.text = text
-        self.steps = steps
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(3, self.steps)
-        writer.plain(2, self.text)
-        writer.plain(1, self.name)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.text = try reader.plain(2)
-        self.steps = try reader.optional(3)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.text.hasSameBytes(as: right.text) else { return false }
-        guard left.steps == right.steps else { return false }
-        return true
-    }
-}
-
 /// A saved view.
 package struct ViewRecord: Hashable, Sendable, ProtoMessage {
     /// The person whose own view this is. Nil for a shared view.
@@ -818,72 +779,34 @@ package struct ViewRecord: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// The live chat and the web form of a site. See `v1.Widget` for the fields.
+/// A widget, with the parts that never leave the nodes.
 package struct WidgetRecord: Hashable, Sendable, ProtoMessage {
-    package var name: String
-    package var queue: QueueID
-    /// Origins in lower case, sorted and unique.
-    package var sites: [String]
-    package var greeting: String
-    package var privacyLink: String
+    package var definition: Widget
     /// The signing key, encrypted with a key that the nodes hold. Empty if there is none.
     package var signingKey: [UInt8]
-    package var keyMadeAt: Timestamp
     /// Tells the widget from an earlier one of the same name. Ignored in a command.
     package var generation: UInt64
 
     package init(
-        name: String = "",
-        queue: QueueID,
-        sites: [String] = [],
-        greeting: String = "",
-        privacyLink: String = "",
+        _ definition: Widget,
         signingKey: [UInt8] = [],
-        keyMadeAt: Timestamp = .zero,
         generation: UInt64 = 0
     ) {
-        self.name = name
-        self.queue = queue
-        self.sites = sites
-        self.greeting = greeting
-        self.privacyLink = privacyLink
+        self.definition = definition
         self.signingKey = signingKey
-        self.keyMadeAt = keyMadeAt
         self.generation = generation
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(52, self.generation)
-        writer.plain(8, self.keyMadeAt)
-        writer.plain(7, self.signingKey)
-        writer.plain(6, self.privacyLink)
-        writer.plain(5, self.greeting)
-        writer.repeated(3, self.sites)
-        writer.plain(2, self.queue)
-        writer.plain(1, self.name)
+        writer.plain(3, self.generation)
+        writer.plain(2, self.signingKey)
+        writer.plain(1, self.definition)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.queue = try reader.plain(2)
-        self.sites = try reader.repeated(3)
-        self.greeting = try reader.plain(5)
-        self.privacyLink = try reader.plain(6)
-        self.signingKey = try reader.plain(7)
-        self.keyMadeAt = try reader.plain(8)
-        self.generation = try reader.plain(52)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.queue == right.queue else { return false }
-        guard left.sites.hasSameBytes(as: right.sites) else { return false }
-        guard left.greeting.hasSameBytes(as: right.greeting) else { return false }
-        guard left.privacyLink.hasSameBytes(as: right.privacyLink) else { return false }
-        guard left.signingKey == right.signingKey else { return false }
-        guard left.keyMadeAt == right.keyMadeAt else { return false }
-        guard left.generation == right.generation else { return false }
-        return true
+        self.definition = try reader.plain(1)
+        self.signingKey = try reader.plain(2)
+        self.generation = try reader.plain(3)
     }
 }
 
@@ -920,55 +843,6 @@ package struct LogoRecord: Hashable, Sendable, ProtoMessage {
         guard left.mediaType.hasSameBytes(as: right.mediaType) else { return false }
         guard left.content == right.content else { return false }
         guard left.digest.hasSameBytes(as: right.digest) else { return false }
-        return true
-    }
-}
-
-/// The definition of a custom field. See `v1.CustomField` for the fields.
-package struct CustomFieldRecord: Hashable, Sendable, ProtoMessage {
-    package var name: String
-    package var title: String
-    /// Nil only in a command.
-    package var kind: FieldKind?
-    package var choices: [String]
-    package var position: UInt32
-
-    package init(
-        name: String = "",
-        title: String = "",
-        kind: FieldKind? = nil,
-        choices: [String] = [],
-        position: UInt32 = 0
-    ) {
-        self.name = name
-        self.title = title
-        self.kind = kind
-        self.choices = choices
-        self.position = position
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(5, self.position)
-        writer.repeated(4, self.choices)
-        writer.optional(3, self.kind)
-        writer.plain(2, self.title)
-        writer.plain(1, self.name)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.title = try reader.plain(2)
-        self.kind = try reader.optional(3)
-        self.choices = try reader.repeated(4)
-        self.position = try reader.plain(5)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.title.hasSameBytes(as: right.title) else { return false }
-        guard left.kind == right.kind else { return false }
-        guard left.choices.hasSameBytes(as: right.choices) else { return false }
-        guard left.position == right.position else { return false }
         return true
     }
 }
@@ -1677,49 +1551,6 @@ package struct DirectoryChangeRecord: Hashable, Sendable, ProtoMessage {
         guard left.before == right.before else { return false }
         guard left.after == right.after else { return false }
         guard left.previous == right.previous else { return false }
-        return true
-    }
-}
-
-/// A sender whose new cases begin in the trash. See `v1.BlockedSender`.
-package struct BlockedSenderRecord: Hashable, Sendable, ProtoMessage {
-    package var name: String
-    package var blockedAt: Timestamp
-    package var blockedBy: PrincipalID
-    /// The case that was marked as spam. Nil if the sender was blocked by hand.
-    package var caseID: CaseID?
-
-    package init(
-        name: String = "",
-        blockedAt: Timestamp = .zero,
-        blockedBy: PrincipalID = PrincipalID(""),
-        caseID: CaseID? = nil
-    ) {
-        self.name = name
-        self.blockedAt = blockedAt
-        self.blockedBy = blockedBy
-        self.caseID = caseID
-    }
-
-    package func writeFields(to writer: inout ProtoWriter) {
-        writer.optional(4, self.caseID)
-        writer.plain(3, self.blockedBy)
-        writer.plain(2, self.blockedAt)
-        writer.plain(1, self.name)
-    }
-
-    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.blockedAt = try reader.plain(2)
-        self.blockedBy = try reader.plain(3)
-        self.caseID = try reader.optional(4)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.blockedAt == right.blockedAt else { return false }
-        guard left.blockedBy == right.blockedBy else { return false }
-        guard left.caseID == right.caseID else { return false }
         return true
     }
 }
@@ -2508,70 +2339,28 @@ package struct BegunMail: Hashable, Sendable, ProtoMessage {
     }
 }
 
-/// An OAuth provider; `v1.MailProvider` explains the fields.
+/// An OAuth provider, with the part that never leaves the nodes.
 package struct MailProviderRecord: Hashable, Sendable, ProtoMessage {
-    package var name: String
-    package var authorizeURL: String
-    package var tokenURL: String
-    package var scopes: String
-    package var imap: String
-    package var smtp: String
-    package var clientID: String
+    package var definition: MailProvider
     /// The OAuth client secret, encrypted with a key that the nodes hold. Empty if there is none.
     package var secret: [UInt8]
 
     package init(
-        name: String = "",
-        authorizeURL: String = "",
-        tokenURL: String = "",
-        scopes: String = "",
-        imap: String = "",
-        smtp: String = "",
-        clientID: String = "",
+        _ definition: MailProvider,
         secret: [UInt8] = []
     ) {
-        self.name = name
-        self.authorizeURL = authorizeURL
-        self.tokenURL = tokenURL
-        self.scopes = scopes
-        self.imap = imap
-        self.smtp = smtp
-        self.clientID = clientID
+        self.definition = definition
         self.secret = secret
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(8, self.secret)
-        writer.plain(7, self.clientID)
-        writer.plain(6, self.smtp)
-        writer.plain(5, self.imap)
-        writer.plain(4, self.scopes)
-        writer.plain(3, self.tokenURL)
-        writer.plain(2, self.authorizeURL)
-        writer.plain(1, self.name)
+        writer.plain(2, self.secret)
+        writer.plain(1, self.definition)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.name = try reader.plain(1)
-        self.authorizeURL = try reader.plain(2)
-        self.tokenURL = try reader.plain(3)
-        self.scopes = try reader.plain(4)
-        self.imap = try reader.plain(5)
-        self.smtp = try reader.plain(6)
-        self.clientID = try reader.plain(7)
-        self.secret = try reader.plain(8)
-    }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        guard left.name.hasSameBytes(as: right.name) else { return false }
-        guard left.authorizeURL.hasSameBytes(as: right.authorizeURL) else { return false }
-        guard left.tokenURL.hasSameBytes(as: right.tokenURL) else { return false }
-        guard left.scopes.hasSameBytes(as: right.scopes) else { return false }
-        guard left.imap.hasSameBytes(as: right.imap) else { return false }
-        guard left.smtp.hasSameBytes(as: right.smtp) else { return false }
-        guard left.clientID.hasSameBytes(as: right.clientID) else { return false }
-        guard left.secret == right.secret else { return false }
-        return true
+        self.definition = try reader.plain(1)
+        self.secret = try reader.plain(2)
     }
 }
 

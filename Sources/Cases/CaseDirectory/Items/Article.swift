@@ -5,16 +5,15 @@ import Primitives
 extension ArticleRecord: DirectoryItem {
     /// Agents may put articles too, but only internal ones: see `SystemAccess`. An article has a
     /// version of its own, so that an import disturbs nobody who edits queues or people meanwhile.
-    package static let kind = DirectoryKind(
+    package static let directoryKind = DirectoryKind(
         subject: .article,
-        nameField: "name",
         plural: "articles",
         countMax: SystemLimits.articlesMax,
         editors: [.admin, .supervisor],
-        isVersioned: false
+        isVersioned: false,
+        isRestorable: false,
+        fixedNameReason: "links in sent replies hold it: change title instead"
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.articleTable }
-    package var record: SystemRecord { .article(self) }
 
     /// The audit log can't be erased, and an article's words may come from a customer's message.
     /// The log gets only the number of example questions, which shows who added one.

@@ -1,18 +1,17 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
-extension BlockedSenderRecord: DirectoryItem {
-    package static let kind = DirectoryKind(
+extension BlockedSender: RenamableItem {
+    package static let directoryKind = DirectoryKind(
         subject: .blockedSender,
-        nameField: "sender",
         plural: "blocked senders",
         countMax: SystemLimits.blockedSendersMax,
         editors: [.admin, .supervisor],
         // Agents add senders all day, which must not make an admin's open form stale.
-        isVersioned: false
+        isVersioned: false,
+        isRestorable: false
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.blockedTable }
-    package var record: SystemRecord { .blockedSender(self) }
 
     package var isDomain: Bool { Self.isDomain(name) }
 
@@ -56,13 +55,13 @@ extension BlockedSenderRecord: DirectoryItem {
     package func validate(in state: SystemState) throws(SystemRefusal) {
         guard Self.name(for: name)?.hasSameBytes(as: name) == true else {
             throw .invalid(
-                field: "sender",
+                field: "sender.name",
                 reason: "takes an email address, a domain such as example.com, or a phone number"
             )
         }
         let ownDomains = state.mailDomains.flatMap(Self.domains)
         guard !state.isOwn(address: name), !ownDomains.contains(where: name.hasSameBytes) else {
-            throw .invalid(field: "sender", reason: "is your own address or domain")
+            throw .invalid(field: "sender.name", reason: "is your own address or domain")
         }
     }
 }
@@ -70,10 +69,10 @@ extension BlockedSenderRecord: DirectoryItem {
 extension SystemState {
     /// Returns the entry that blocks a customer: their address with or without its plus tag, its
     /// domain or one above it, or their phone number.
-    package func block(of requester: Requester) -> BlockedSenderRecord? {
-        guard blockedTable.count > 0 else { return nil }
+    package func block(of requester: Requester) -> BlockedSender? {
+        guard blockedSenderTable.count > 0 else { return nil }
         var names =
-            ContactURI.phone(requester.phone).flatMap(BlockedSenderRecord.name(ofContact:)).map {
+            ContactURI.phone(requester.phone).flatMap(BlockedSender.name(ofContact:)).map {
                 [$0]
             } ?? []
         // Quotes around the local part name the same mailbox (RFC 5322, 3.2.4).
@@ -84,16 +83,16 @@ extension SystemState {
             if let plain = ContactURI.withoutTag(uri).flatMap(ContactURI.address) {
                 names.append(plain)
             }
-            names += BlockedSenderRecord.domains(of: Self.host(of: address))
+            names += BlockedSender.domains(of: Self.host(of: address))
         }
-        return names.lazy.compactMap { blockedTable[TextKey($0)] }.first
+        return names.lazy.compactMap { blockedSenderTable[TextKey($0)] }.first
     }
 
     /// Returns the entries for these identities' own addresses and numbers, and none for a domain.
-    package func blocks(ofIdentities identities: [PrincipalID]) -> [BlockedSenderRecord] {
+    package func blocks(ofIdentities identities: [PrincipalID]) -> [BlockedSender] {
         identities.flatMap { principal($0)?.contacts ?? [$0.rawValue] }
-            .compactMap(BlockedSenderRecord.name(ofContact:))
-            .compactMap { blockedTable[TextKey($0)] }
+            .compactMap(BlockedSender.name(ofContact:))
+            .compactMap { blockedSenderTable[TextKey($0)] }
     }
 
     /// Returns the address or number that marking this case as spam blocks, if any.
@@ -109,9 +108,9 @@ extension SystemState {
             !record.isSample, vouchesForSender(of: new),
             !details.contains(where: { $0.name == "reply-to" }),
             [.email, .call].contains(new.firstMessage.interaction?.channel) || new.call != nil,
-            let name = BlockedSenderRecord.name(ofContact: identity)
+            let name = BlockedSender.name(ofContact: identity)
         else { return nil }
-        let domains = BlockedSenderRecord.domains(of: Self.host(of: name))
+        let domains = BlockedSender.domains(of: Self.host(of: name))
         let isColleague =
             isOwn(address: name) || staff(withEmail: name) != nil
             || mailDomains.contains { domains.contains(where: $0.hasSameBytes) }
@@ -134,17 +133,18 @@ extension SystemState {
     /// Blocks a sender. At the limit, the oldest entry that came from a case makes room, because
     /// spammers soon change their addresses. An entry that was made by hand always stays.
     mutating func block(
-        _ sender: BlockedSenderRecord,
+        _ sender: BlockedSender,
         by actor: PrincipalID?
     ) throws(SystemRefusal) -> String {
         var sender = sender
-        (sender.blockedAt, sender.blockedBy) = (meta.now, actor ?? sender.blockedBy)
+        sender.blockedAtMs = meta.now.rawValue
+        if let actor { sender.blockedBy = actor.rawValue }
         try sender.validate(in: self)
-        if let old = blockedTable[TextKey(sender.name)] {
+        if let old = blockedSenderTable[TextKey(sender.name)] {
             if old.caseID == nil || sender.caseID != nil { return old.name }
-        } else if blockedTable.count >= SystemLimits.blockedSendersMax,
-            let oldest = blockedTable.sorted(where: { $0.caseID != nil })
-                .min(by: { $0.blockedAt < $1.blockedAt })
+        } else if blockedSenderTable.count >= SystemLimits.blockedSendersMax,
+            let oldest = blockedSenderTable.sorted(where: { !$0.caseIDText.isEmpty })
+                .min(by: { $0.blockedAtMs < $1.blockedAtMs })
         {
             erase(oldest.record)
         }

@@ -2,15 +2,12 @@ import CaseAPI
 import CaseModel
 import Primitives
 
-extension CustomFieldRecord: DirectoryItem {
-    package static let kind = DirectoryKind(
+extension CustomField: DirectoryItem {
+    package static let directoryKind = DirectoryKind(
         subject: .field,
-        nameField: "field.name",
         plural: "fields",
         countMax: SystemLimits.customFieldsMax
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.fieldTable }
-    package var record: SystemRecord { .field(self) }
 
     /// The search's own filters. A field of such a name could not be searched.
     private static let reservedNames = [
@@ -20,7 +17,7 @@ extension CustomFieldRecord: DirectoryItem {
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         try validateName()
-        try IDText.checkTitle(title, field: "field.display_name")
+        try IDText.checkTitle(displayName, field: "field.display_name")
         let known = state.item(Self.self, named: name)
         kind = kind ?? known?.kind ?? .text
         // The values that cases have would not fit another kind.

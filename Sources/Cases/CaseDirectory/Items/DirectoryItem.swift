@@ -5,9 +5,9 @@ import Primitives
 /// A named entry that people put, remove and list, such as a team or a saved reply.
 ///
 /// A conformance gives a kind its limit, permissions, preconditions, storage and audit log.
-/// `.github/CONTRIBUTING.md` lists the steps to add one.
+/// `table` and `record` are generated. `.github/CONTRIBUTING.md` lists the steps to add one.
 package protocol DirectoryItem: Equatable, Sendable {
-    static var kind: DirectoryKind { get }
+    static var directoryKind: DirectoryKind { get }
     static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { get }
     /// Unique within the kind, byte for byte.
     var name: String { get }
@@ -28,144 +28,82 @@ extension DirectoryItem {
     package func referrer(in state: SystemState) -> String? { nil }
 }
 
+/// An item whose name is held only within the directory, so that one command can change it
+/// everywhere. A name that cases hold lies in every shard and in their audit chains, and must stay.
+package protocol RenamableItem: DirectoryItem {
+    var name: String { get set }
+
+    /// Returns the rows that refer to this item, as they must be once it has `newName`. The default
+    /// is none.
+    func references(renamedTo newName: String, in state: SystemState) -> [SystemRecord]
+}
+
+extension RenamableItem {
+    package func references(renamedTo newName: String, in state: SystemState) -> [SystemRecord] {
+        []
+    }
+}
+
 /// The constants of one kind of ``DirectoryItem``.
 package struct DirectoryKind: Sendable {
-    /// Identifies the kind in the audit log and in the keys of stored rows.
-    let subject: DirectoryChangeRecord.Subject
-    /// The field that a refusal names if an item is missing or in use.
-    let nameField: String
+    /// Identifies the kind in commands, in the audit log and in the keys of stored rows.
+    package let subject: DirectoryChangeRecord.Subject
     /// The field that a refusal names if there would be more than `countMax` items.
     package let plural: String
     let countMax: Int
     /// The roles that may put and remove items. `.admin` includes staff with the admin permission.
-    var editors: [Role] = [.admin]
+    package var editors: [Role] = [.admin]
     /// Whether a change raises the directory's version, by which clients notice it.
     var isVersioned = true
+    /// False if the audit log keeps too little of a removed item to bring it back.
+    package var isRestorable = true
+    /// Tells a caller why an item that is no ``RenamableItem`` keeps its name, and what to do.
+    var fixedNameReason = "cases refer to it: change display_name instead"
 }
 
-/// A command that puts or removes an item.
-enum DirectoryEdit {
-    case put(any DirectoryItem)
-    case remove(any DirectoryItem.Type, String)
+extension SystemCommand {
+    /// Adds or replaces an item. With `oldName`, the item must exist under that name.
+    package static func put(_ item: some DirectoryItem, renaming oldName: String = "") -> Self {
+        .putItem(item.record, renameFrom: oldName)
+    }
 
-    init?(_ command: SystemCommand) {
-        switch command {
-        case .putTeam(let team): self = .put(team)
-        case .removeTeam(let id): self = .remove(TeamRecord.self, id.rawValue)
-        case .putQueue(let queue): self = .put(queue)
-        case .removeQueue(let id): self = .remove(WorkQueue.self, id.rawValue)
-        case .putPrincipal(let entry): self = .put(entry)
-        case .removePrincipal(let id): self = .remove(DirectoryEntry.self, id.rawValue)
-        case .putMailbox(let mailbox, _): self = .put(mailbox)
-        case .removeMailbox(let address): self = .remove(MailboxRecord.self, address)
-        case .putProvider(let provider): self = .put(provider)
-        case .putReply(let reply): self = .put(reply)
-        case .putWidget(let widget): self = .put(widget)
-        case .removeWidget(let name): self = .remove(WidgetRecord.self, name)
-        case .putWebhook(let webhook): self = .put(webhook)
-        case .removeWebhook(let name): self = .remove(WebhookRecord.self, name)
-        case .putTrigger(let trigger): self = .put(trigger)
-        case .removeTrigger(let name): self = .remove(Trigger.self, name)
-        case .blockSender(let sender): self = .put(sender)
-        case .unblockSender(let name): self = .remove(BlockedSenderRecord.self, name)
-        case .putField(let field): self = .put(field)
-        case .removeField(let name): self = .remove(CustomFieldRecord.self, name)
-        case .putArticle(let article): self = .put(article)
-        case .removeArticle(let name): self = .remove(ArticleRecord.self, name)
-        case .putLogo(let logo): self = .put(logo)
-        case .removeLogo: self = .remove(LogoRecord.self, LogoRecord.onlyName)
+    package static func remove(_ subject: DirectoryChangeRecord.Subject, _ name: String) -> Self {
+        .removeItem(subject, name)
+    }
+
+    package static func remove(_ team: TeamID) -> Self { .removeItem(.team, team.rawValue) }
+    package static func remove(_ queue: QueueID) -> Self { .removeItem(.queue, queue.rawValue) }
+    package static var removeLogo: Self { .removeItem(.logo, LogoRecord.onlyName) }
+
+    /// The kind and the name of the item that the command puts or removes. Nil for other commands.
+    var target: (type: any DirectoryItem.Type, name: String)? {
+        switch self {
+        case .putPrincipal(let entry): return (DirectoryEntry.self, entry.name)
+        case .removePrincipal(let id): return (DirectoryEntry.self, id.rawValue)
+        case .putMailbox(let mailbox, _): return (MailboxRecord.self, mailbox.name)
+        case .putItem(let row, _):
+            guard let item = row.item else { return nil }
+            return (type(of: item), item.name)
+        case .removeItem(let subject, let name):
+            guard let type = subject.itemType else { return nil }
+            return (type, name)
         default: return nil
         }
     }
 
-    var target: (type: any DirectoryItem.Type, name: String) {
+    /// The present name of the item that the command puts. Empty if it states none.
+    var oldName: String {
         switch self {
-        case .put(let item): (type(of: item), item.name)
-        case .remove(let type, let name): (type, name)
+        case .putItem(_, let name), .putView(_, let name): name
+        default: ""
         }
     }
 }
 
 extension SystemRecord {
-    /// The item that this row holds. Nil for other rows.
-    package var item: (any DirectoryItem)? {
-        switch self {
-        case .team(let team): team
-        case .queue(let queue): queue
-        case .principal(let entry): entry
-        case .mailbox(let mailbox): mailbox
-        case .provider(let provider): provider
-        case .reply(let reply): reply
-        case .widget(let widget): widget
-        case .webhook(let webhook): webhook
-        case .trigger(let trigger): trigger
-        case .blockedSender(let sender): sender
-        case .field(let field): field
-        case .view(let view): view
-        case .article(let article): article
-        case .logo(let logo): logo
-        default: nil
-        }
-    }
-
     /// The item of a row that a `switch` has no other case for.
     var requiredItem: any DirectoryItem {
         guard let item else { preconditionFailure("a kind of row has no case and is not an item") }
         return item
-    }
-}
-
-extension SystemState {
-    /// Returns all items of a kind, sorted by name.
-    package func all<Item: DirectoryItem>(_: Item.Type) -> [Item] {
-        self[keyPath: Item.table].sorted
-    }
-
-    package func item<Item: DirectoryItem>(_: Item.Type, named name: String) -> Item? {
-        self[keyPath: Item.table][TextKey(name)]
-    }
-
-    /// Performs a command that puts or removes an item. Returns the item's name.
-    mutating func edit(_ command: SystemCommand) throws(SystemRefusal) -> String {
-        switch DirectoryEdit(command) {
-        case nil: preconditionFailure("a command has no case in `perform` and is not an edit")
-        case .put(let item): try put(item)
-        case .remove(let type, let name): try remove(type, named: name)
-        }
-    }
-
-    mutating func put<Item: DirectoryItem>(_ item: Item) throws(SystemRefusal) -> String {
-        var item = item
-        try item.validate(in: self)
-        try checkCapacity(for: item)
-        if self.item(Item.self, named: item.name) != item {
-            store(item.record)
-            if Item.kind.isVersioned { meta.directoryVersion += 1 }
-        }
-        return item.name
-    }
-
-    mutating func remove<Item: DirectoryItem>(
-        _: Item.Type,
-        named name: String
-    ) throws(SystemRefusal) -> String {
-        let field = Item.kind.nameField
-        guard let item = item(Item.self, named: name) else {
-            throw .notFound(field: field, id: name)
-        }
-        if let user = item.referrer(in: self) { throw .inUse(field: field, id: name, by: user) }
-        erase(item.record)
-        if Item.kind.isVersioned { meta.directoryVersion += 1 }
-        return name
-    }
-
-    func checkCapacity<Item: DirectoryItem>(for item: Item) throws(SystemRefusal) {
-        let table = self[keyPath: Item.table]
-        guard table[TextKey(item.name)] == nil else { return }
-        try Validation.count(table.count + 1, max: Item.kind.countMax, field: Item.kind.plural)
-    }
-
-    mutating func setRow<Item: DirectoryItem>(of item: Item, isPresent: Bool) {
-        self[keyPath: Item.table][TextKey(item.name)] = isPresent ? item : nil
     }
 }

@@ -3,17 +3,15 @@ import CaseModel
 import Primitives
 
 extension LogoRecord: DirectoryItem {
-    package static let kind = DirectoryKind(
+    package static let directoryKind = DirectoryKind(
         subject: .logo,
-        nameField: "logo",
         plural: "logos",
         countMax: 1,
-        isVersioned: false
+        isVersioned: false,
+        isRestorable: false
     )
     static let onlyName = "logo"
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.logoTable }
     package var name: String { Self.onlyName }
-    package var record: SystemRecord { .logo(self) }
 
     /// The audit log keeps only the digest, which shows that the logo has changed.
     package var withoutSecrets: Self {

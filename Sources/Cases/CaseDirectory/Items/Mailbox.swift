@@ -1,17 +1,17 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
 extension MailboxRecord: DirectoryItem {
-    package static let kind = DirectoryKind(
+    package static let directoryKind = DirectoryKind(
         subject: .mailbox,
-        nameField: "address",
         plural: "mailboxes",
         countMax: SystemLimits.mailboxesMax,
-        isVersioned: false
+        isVersioned: false,
+        isRestorable: false,
+        fixedNameReason: "it is the account at the mail server: connect the other mailbox instead"
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.mailboxTable }
     package var name: String { address }
-    package var record: SystemRecord { .mailbox(self) }
 
     package var withoutSecrets: Self {
         var mailbox = self
@@ -24,16 +24,19 @@ extension MailboxRecord: DirectoryItem {
     }
 }
 
-extension MailProviderRecord: DirectoryItem {
-    package static let kind = DirectoryKind(
+extension MailProviderRecord: RenamableItem {
+    package static let directoryKind = DirectoryKind(
         subject: .provider,
-        nameField: "name",
         plural: "providers",
         countMax: SystemLimits.mailboxesMax,
-        isVersioned: false
+        isVersioned: false,
+        isRestorable: false
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.providerTable }
-    package var record: SystemRecord { .provider(self) }
+
+    package var name: String {
+        get { definition.name }
+        set { definition.name = newValue }
+    }
 
     package var withoutSecrets: Self {
         var provider = self
@@ -42,15 +45,32 @@ extension MailProviderRecord: DirectoryItem {
     }
 
     package func validate(in state: SystemState) throws(SystemRefusal) {
-        try IDText.checkTitle(name, field: "name")
+        try IDText.checkTitle(name, field: "provider.name")
         try Validation.size(encodedBytes, max: SystemLimits.mailboxBytesMax, field: "providers")
+    }
+
+    package func referrer(in state: SystemState) -> String? {
+        mailboxes(in: state).first.map { "mailbox \($0.address)" }
+    }
+
+    package func references(renamedTo newName: String, in state: SystemState) -> [SystemRecord] {
+        mailboxes(in: state).map {
+            var mailbox = $0
+            mailbox.provider = newName
+            return mailbox.record
+        }
+    }
+
+    /// The mailboxes that sign in at this provider.
+    package func mailboxes(in state: SystemState) -> [MailboxRecord] {
+        state.mailboxTable.sorted(where: { $0.provider.hasSameBytes(as: name) })
     }
 
     /// The built-in OAuth providers. The admin only has to supply the credentials of their OAuth
     /// application. A release may safely change this list, because applying log entries never reads
     /// it.
-    static let predefined = [
-        MailProviderRecord(
+    static let predefined: [MailProviderRecord] = [
+        MailProvider(
             name: "google",
             authorizeURL:
                 "https://accounts.google.com/o/oauth2/v2/auth?access_type=offline&prompt=consent",
@@ -59,7 +79,7 @@ extension MailProviderRecord: DirectoryItem {
             imap: "imaps://imap.gmail.com",
             smtp: "smtps://smtp.gmail.com"
         ),
-        MailProviderRecord(
+        MailProvider(
             name: "microsoft",
             authorizeURL: "https://login.microsoftonline.com/common/oauth2/v2.0/authorize",
             tokenURL: "https://login.microsoftonline.com/common/oauth2/v2.0/token",
@@ -68,7 +88,7 @@ extension MailProviderRecord: DirectoryItem {
             imap: "imaps://outlook.office365.com",
             smtp: "smtp://smtp.office365.com:587"
         ),
-    ]
+    ].map { MailProviderRecord($0) }
 }
 
 extension SystemState {
@@ -98,6 +118,9 @@ extension SystemState {
         try mailbox.validate(in: self)
         try checkIsNotStaffEmail(uri, field: "address")
         try checkCapacity(for: mailbox)
+        if let other = queueID(ofRecipient: uri), other != id {
+            throw .exists(field: "queue", id: other.rawValue)
+        }
         if !queue.recipients.contains(uri) {
             queue.recipients.append(uri)
             _ = try put(queue)

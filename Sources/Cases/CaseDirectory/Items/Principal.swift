@@ -2,21 +2,16 @@ import CaseModel
 import Primitives
 
 extension DirectoryEntry: DirectoryItem {
-    package static let kind = DirectoryKind(
+    package static let directoryKind = DirectoryKind(
         subject: .principal,
-        nameField: "principal.name",
         plural: "principals",
         countMax: SystemLimits.principalsMax
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> {
-        \.principalTable
-    }
     package var name: String { id.rawValue }
-    package var record: SystemRecord { .principal(self) }
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
         try state.checkPrincipalID(id, field: "principal.name")
-        try IDText.checkTitle(title, field: "principal.title")
+        try IDText.checkTitle(title, field: "principal.display_name")
         try Validation.size(
             signature.utf8,
             max: SystemLimits.signatureBytesMax,
@@ -28,9 +23,9 @@ extension DirectoryEntry: DirectoryItem {
         for (field, isAllowed) in [
             ("principal.teams", teams.isEmpty || role.hasTeams || role == .integration),
             ("principal.queues", queues.isEmpty || role == .aiAgent),
-            ("principal.contacts", contacts.isEmpty || role == .requester),
+            (contactsField(contacts.first), contacts.isEmpty || role == .requester),
             ("principal.skills", skills.isEmpty || role.mayOwn),
-            ("principal.case_maximum", caseMaximum == 0 || role.mayOwn),
+            ("principal.maximum", caseMaximum == 0 || role.mayOwn),
             ("principal.admin", !hasAdminPermission || role.hasTeams),
             ("principal.phones", phones.isEmpty || role.mayOwn),
             ("principal.email_notifications", !hasEmailNotifications || role.isPerson),
@@ -40,7 +35,7 @@ extension DirectoryEntry: DirectoryItem {
         }
         guard caseMaximum <= SystemLimits.caseMaximumMax else {
             throw .invalid(
-                field: "principal.case_maximum",
+                field: "principal.maximum",
                 reason: "takes 0 to \(SystemLimits.caseMaximumMax)"
             )
         }
@@ -58,15 +53,20 @@ extension DirectoryEntry: DirectoryItem {
         contacts = try Validation.contacts(
             contacts,
             max: SystemLimits.contactsMax,
-            field: "principal.contacts"
+            field: contactsField(contacts.first)
         )
         for contact in contacts {
             if let owner = state.principalID(ofContact: contact), owner != id {
-                throw .exists(field: "principal.contacts", id: owner.rawValue)
+                throw .exists(field: contactsField(contact), id: owner.rawValue)
             }
         }
         if !email.isEmpty { try validateEmail(in: state) }
         try validatePhones(in: state)
+    }
+
+    /// The field of the request that a contact came from.
+    private func contactsField(_ contact: String?) -> String {
+        contact?.utf8.starts(with: "tel:".utf8) == true ? "principal.phones" : "principal.addresses"
     }
 
     private mutating func validatePhones(in state: SystemState) throws(SystemRefusal) {

@@ -2,19 +2,16 @@ import CaseModel
 import Primitives
 
 extension TeamRecord: DirectoryItem {
-    package static let kind = DirectoryKind(
+    package static let directoryKind = DirectoryKind(
         subject: .team,
-        nameField: "team.id",
         plural: "teams",
         countMax: SystemLimits.teamsMax
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.teamTable }
     package var name: String { id.rawValue }
-    package var record: SystemRecord { .team(self) }
 
     package func validate(in state: SystemState) throws(SystemRefusal) {
-        try IDText.check(name, field: "team.id")
-        try IDText.checkTitle(title, field: "team.title")
+        try IDText.check(name, field: "team.name")
+        try IDText.checkTitle(title, field: "team.display_name")
     }
 
     package func referrer(in state: SystemState) -> String? {

@@ -2,16 +2,13 @@ import CaseAPI
 import CaseModel
 import Primitives
 
-extension Trigger: DirectoryItem {
-    package static let kind = DirectoryKind(
+extension Trigger: RenamableItem {
+    package static let directoryKind = DirectoryKind(
         subject: .trigger,
-        nameField: "trigger.name",
         plural: "triggers",
         countMax: countMax,
         editors: [.admin, .supervisor]
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.triggerTable }
-    package var record: SystemRecord { .trigger(self) }
 
     package static let countMax = 200
     /// The one trigger that a new cluster has. SpamAssassin sets this header, and
@@ -67,7 +64,7 @@ extension Trigger: DirectoryItem {
         tags = tags.sortedOnce
         let names = try state.references(
             fields.map(\.name),
-            to: CustomFieldRecord.self,
+            to: CustomField.self,
             field: "trigger.fields"
         )
         guard names.count == fields.count else {
@@ -79,7 +76,7 @@ extension Trigger: DirectoryItem {
         guard !noAcknowledgement else {
             throw .invalid(field: field, reason: "can't be both sent and withheld")
         }
-        guard let reply = state.item(CannedReply.self, named: acknowledgement) else {
+        guard let reply = state.item(SavedReply.self, named: acknowledgement) else {
             throw .notFound(field: field, id: acknowledgement)
         }
         guard !reply.text.isEmpty else {

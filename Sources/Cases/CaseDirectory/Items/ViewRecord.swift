@@ -4,16 +4,14 @@ import Primitives
 
 extension ViewRecord: DirectoryItem {
     /// Views leave the directory's version alone, or an agent's would disturb an admin's edit.
-    package static let kind = DirectoryKind(
+    package static let directoryKind = DirectoryKind(
         subject: .view,
-        nameField: "view.name",
         plural: "views",
         countMax: SystemLimits.viewsMax,
         editors: [.supervisor],
-        isVersioned: false
+        isVersioned: false,
+        isRestorable: false
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.viewTable }
-    package var record: SystemRecord { .view(self) }
 
     /// A line break stands in no person's id and no view's name, so the keys can't collide.
     package var name: String { person.map { "\($0.rawValue)\n\(view.name)" } ?? view.name }
@@ -42,7 +40,7 @@ extension ViewRecord: DirectoryItem {
 
     /// Supervisors keep the shared views, and each staff member their own.
     func isEditable(by entry: DirectoryEntry) -> Bool {
-        guard let person else { return Self.kind.editors.contains(entry.role) }
+        guard let person else { return Self.directoryKind.editors.contains(entry.role) }
         return entry.role.hasViews && TextKey(person.rawValue) == TextKey(entry.name)
     }
 
@@ -68,12 +66,11 @@ extension SystemState {
     }
 
     /// Returns no name, because the result is remembered, and a person's own view is private.
-    mutating func put(_ new: ViewRecord, replacing oldName: String) throws(SystemRefusal) -> String
-    {
+    mutating func put(_ new: ViewRecord, renaming oldName: String) throws(SystemRefusal) -> String {
         var new = new
         try new.validate(in: self)
         let known = item(ViewRecord.self, named: new.name)
-        let old = oldName.isEmpty ? known : try existing(new.named(oldName))
+        let old = oldName.isEmpty ? known : try existing(new.named(oldName), "rename_from")
         guard known == nil || known == old else {
             throw .exists(field: "view.name", id: new.view.name)
         }
@@ -89,22 +86,23 @@ extension SystemState {
     }
 
     mutating func remove(_ view: ViewRecord) throws(SystemRefusal) -> String {
-        erase(try existing(view).record)
+        erase(try existing(view, "name").record)
         return ""
     }
 
-    private func existing(_ wanted: ViewRecord) throws(SystemRefusal) -> ViewRecord {
+    private func existing(_ wanted: ViewRecord, _ field: String) throws(SystemRefusal) -> ViewRecord
+    {
         // A shared name with a line break would be the key of somebody's own view.
-        try IDText.checkTitle(wanted.view.name, field: "view.name")
+        try IDText.checkTitle(wanted.view.name, field: field)
         guard let found = item(ViewRecord.self, named: wanted.name) else {
-            throw .notFound(field: "view.name", id: wanted.view.name)
+            throw .notFound(field: field, id: wanted.view.name)
         }
         return found
     }
 
     /// Returns a shared view's row for the audit log. A renamed one is found under its former name
     /// before the command, and under its new name afterwards.
-    func auditedRow(of view: ViewRecord, replacing oldName: String) -> AuditedRow? {
+    func auditedRow(of view: ViewRecord, renaming oldName: String) -> AuditedRow? {
         guard view.person == nil else { return nil }
         let found = viewTable[TextKey(view.name)] ?? viewTable[TextKey(oldName)]
         return AuditedRow(subject: .view, name: view.name, record: found?.record)

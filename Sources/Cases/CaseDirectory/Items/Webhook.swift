@@ -2,15 +2,13 @@ import CaseAPI
 import CaseModel
 import Primitives
 
-extension WebhookRecord: DirectoryItem {
-    package static let kind = DirectoryKind(
+extension WebhookRecord: RenamableItem {
+    package static let directoryKind = DirectoryKind(
         subject: .webhook,
-        nameField: "webhook.name",
         plural: "webhooks",
-        countMax: SystemLimits.webhooksMax
+        countMax: SystemLimits.webhooksMax,
+        isRestorable: false
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.webhookTable }
-    package var record: SystemRecord { .webhook(self) }
 
     /// A chat room's URL is its password. The digest only shows that it has changed.
     package var withoutSecrets: Self {

@@ -1,15 +1,16 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
 extension WidgetRecord: DirectoryItem {
-    package static let kind = DirectoryKind(
+    package static let directoryKind = DirectoryKind(
         subject: .widget,
-        nameField: "widget.name",
         plural: "widgets",
-        countMax: SystemLimits.widgetsMax
+        countMax: SystemLimits.widgetsMax,
+        fixedNameReason: "sites and cases refer to it: add another widget instead"
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.widgetTable }
-    package var record: SystemRecord { .widget(self) }
+    package var name: String { definition.name }
+    package var queue: QueueID { QueueID(definition.queue) }
 
     package var withoutSecrets: Self {
         var widget = self
@@ -23,17 +24,19 @@ extension WidgetRecord: DirectoryItem {
         else {
             throw .invalid(field: "widget.name", reason: "takes a to z, digits, - and _")
         }
-        if queue.rawValue.isEmpty { queue = state.settings.defaultQueue }
+        if definition.queue.isEmpty { definition.queue = state.settings.defaultQueue.rawValue }
         guard state.queue(queue) != nil else {
             throw .notFound(field: "widget.queue", id: queue.rawValue)
         }
-        sites = try sites.map(Self.origin).sortedOnce
-        guard privacyLink.isEmpty || Self.isWebAddress(privacyLink) else {
+        definition.sites = try definition.sites.map(Self.origin).sortedOnce
+        guard definition.privacyLink.isEmpty || Self.isWebAddress(definition.privacyLink) else {
             throw .invalid(field: "widget.privacy_link", reason: "takes a link with https://")
         }
-        generation = state.widget(name)?.generation ?? state.directoryVersion
-        if signingKey.isEmpty, let known = state.widget(name) {
-            (signingKey, keyMadeAt) = (known.signingKey, known.keyMadeAt)
+        let known = state.widget(name)
+        generation = known?.generation ?? state.directoryVersion
+        if signingKey.isEmpty {
+            signingKey = known?.signingKey ?? []
+            definition.keyMadeAtMs = known?.definition.keyMadeAtMs ?? 0
         }
     }
 

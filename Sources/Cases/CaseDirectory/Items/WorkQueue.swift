@@ -2,34 +2,31 @@ import CaseModel
 import Primitives
 
 extension WorkQueue: DirectoryItem {
-    package static let kind = DirectoryKind(
+    package static let directoryKind = DirectoryKind(
         subject: .queue,
-        nameField: "queue.id",
         plural: "queues",
         countMax: SystemLimits.queuesMax
     )
-    package static var table: WritableKeyPath<SystemState, Table<TextKey, Self>> { \.queueTable }
     package var name: String { id.rawValue }
-    package var record: SystemRecord { .queue(self) }
 
     package mutating func validate(in state: SystemState) throws(SystemRefusal) {
-        try IDText.check(name, field: "queue.id")
-        try IDText.checkTitle(title, field: "queue.title")
+        try IDText.check(name, field: "queue.name")
+        try IDText.checkTitle(title, field: "queue.display_name")
         guard state.team(team) != nil else {
             throw .notFound(field: "queue.team", id: team.rawValue)
         }
         recipients = try Validation.contacts(
             recipients,
             max: SystemLimits.recipientsMax,
-            field: "queue.recipients"
+            field: "queue.addresses"
         )
         for recipient in recipients {
             if let owner = state.queueID(ofRecipient: recipient), owner != id {
-                throw .exists(field: "queue.recipients", id: owner.rawValue)
+                throw .exists(field: "queue.addresses", id: owner.rawValue)
             }
-            try state.checkIsNotStaffEmail(recipient, field: "queue.recipients")
+            try state.checkIsNotStaffEmail(recipient, field: "queue.addresses")
         }
-        requiredSkills = try Validation.skills(requiredSkills, field: "queue.required_skills")
+        requiredSkills = try Validation.skills(requiredSkills, field: "queue.skills")
         guard SystemLimits.offerTimeBounds.contains(offerTime) else {
             throw .invalid(field: "queue.offer_time", reason: "takes 5s to 7d")
         }
@@ -54,6 +51,6 @@ extension WorkQueue: DirectoryItem {
         return state.principalTable.first { $0.queues.contains(id) }.map { "principal \($0.id)" }
             ?? state.widgetTable.first { $0.queue == id }.map { "widget \($0.name)" }
             ?? state.trigger { $0.queue.hasSameBytes(as: name) }
-            ?? state.replyTable.first { $0.steps?.queue == name }.map { "macro \($0.name)" }
+            ?? state.replyTable.first { $0.queue.hasSameBytes(as: name) }.map { "macro \($0.name)" }
     }
 }

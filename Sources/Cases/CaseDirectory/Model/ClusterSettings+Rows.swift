@@ -38,8 +38,8 @@ extension ClusterSettings {
         ),
         row(
             .sla,
-            "targets with commas between them, as first-answer 4h, urgent first-answer 30m, or none",
-            "The SLA targets for first-answer, next-answer and solution, in business hours. A queue may have its own."
+            "targets with commas between them, as first_response 4h, urgent first_response 30m, or none",
+            "The SLA targets for first_response, next_response and resolution, in business hours. A queue may have its own."
         ),
         row(
             .slaAlert,

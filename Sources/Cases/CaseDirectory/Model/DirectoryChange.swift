@@ -47,12 +47,9 @@ extension DirectoryChangeRecord {
     /// The decoded entry before and after the change.
     package var content: (before: SystemRecord?, after: SystemRecord?) {
         get throws(ProtoDecodingError) {
-            let key = SystemRecordKey(kind: subject.rawValue, key: name)
             func read(_ row: [UInt8]?) throws(ProtoDecodingError) -> SystemRecord? {
                 guard let row else { return nil }
-                // A renamed view had another key before.
-                guard subject != .view else { return try SystemRecord(decoding: row) }
-                return try SystemRecord(key: key, value: row)
+                return try SystemRecord(decoding: row)
             }
             return (try read(before), try read(after))
         }
@@ -116,8 +113,8 @@ extension SystemState {
             )
         case .setPreferences(let id, _):
             return AuditedRow(subject: .principal, name: id.rawValue, record: principal(id)?.record)
-        case .putView(let view, let oldName): return auditedRow(of: view, replacing: oldName)
-        case .removeView(let view): return auditedRow(of: view, replacing: "")
+        case .putView(let view, let oldName): return auditedRow(of: view, renaming: oldName)
+        case .removeView(let view): return auditedRow(of: view, renaming: "")
         case .issueToken(let token): return row(ofToken: token.id)
         case .revokeToken(let id): return row(ofToken: id)
         case .addMember(let member), .updateMember(let member): return row(ofMember: member.id)
@@ -125,10 +122,12 @@ extension SystemState {
             .decommissionMember(let id), .readmitMember(let id):
             return row(ofMember: id)
         default:
-            guard let (type, name) = DirectoryEdit(command)?.target else { return nil }
-            let found: (any DirectoryItem)? = item(type, named: name)
+            guard let (type, name) = command.target else { return nil }
+            // A renamed item has its former name before the command, and its new name afterwards.
+            var found: (any DirectoryItem)? = item(type, named: name)
+            if found == nil { found = item(type, named: command.oldName) }
             return AuditedRow(
-                subject: type.kind.subject,
+                subject: type.directoryKind.subject,
                 name: name,
                 record: found?.withoutSecrets.record
             )
@@ -143,7 +142,7 @@ extension SystemState {
         // Keep customer data out of the audit trail. Check the directory entry both before and
         // after the change, because the change may turn a customer into staff or the reverse.
         let sides = [row.record, after].map { side in side.flatMap { isOfCustomer($0) ? nil : $0 } }
-        let isStaffs = sides.contains { $0 != nil }
+        let shown = sides[1] ?? sides[0]
         let change = DirectoryChangeRecord(
             number: meta.changes + 1,
             at: meta.now,
@@ -151,7 +150,7 @@ extension SystemState {
             role: role,
             origin: stamped.origin,
             subject: row.subject,
-            name: isStaffs ? row.name : "",
+            name: shown.map { $0.item?.name ?? row.name } ?? "",
             isRemoval: after == nil,
             before: sides[0]?.encodedBytes,
             after: sides[1]?.encodedBytes,

@@ -125,15 +125,15 @@ package struct QueueRules: Hashable, Sendable {
     private static func levels(_ texts: [String]) throws(SystemRefusal) -> [ServiceLevel] {
         var levels: [ServiceLevel] = []
         for (position, text) in texts.enumerated() {
-            let field = "queue.service_levels[\(position)]"
+            let field = "queue.sla_targets[\(position)]"
             guard let level = ServiceLevel(text) else {
                 let reason = """
-                    takes first-answer, next-answer or solution and a time, such as \
-                    'urgent first-answer 30m', or none
+                    takes first_response, next_response or resolution and a time, such as \
+                    'urgent first_response 30m', or none
                     """
                 throw .invalid(field: field, reason: reason)
             }
-            if levels.contains(where: { $0.target == level.target && $0.priority == level.priority }
+            if levels.contains(where: { $0.metric == level.metric && $0.priority == level.priority }
             ) {
                 throw .invalid(field: field, reason: "has the target '\(level.text)' twice")
             }

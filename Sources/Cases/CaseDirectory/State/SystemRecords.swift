@@ -80,7 +80,7 @@ extension SystemRecord {
     }
 
     private static func key<Item: DirectoryItem>(of item: Item) -> SystemRecordKey {
-        SystemRecordKey(kind: Item.kind.subject.rawValue, key: item.name)
+        SystemRecordKey(kind: Item.directoryKind.subject.rawValue, key: item.name)
     }
 
     static func key(_ kind: RecordKind, _ key: String) -> SystemRecordKey {

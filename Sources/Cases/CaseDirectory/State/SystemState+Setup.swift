@@ -22,7 +22,7 @@ extension SystemState {
             done.teammates =
                 principalTable.count { $0.role.isPerson && ($0.isAdmin || !$0.teams.isEmpty) } > 1
             done.backup = backup != nil
-            done.chat = widgetTable.count { !$0.sites.isEmpty } > 0
+            done.chat = widgetTable.count { !$0.definition.sites.isEmpty } > 0
             done.form = widgetTable.count > 0
             done.articles = articleTable.count { $0.isPublic && !$0.isSample } > 0
         }

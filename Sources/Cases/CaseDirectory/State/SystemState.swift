@@ -24,25 +24,12 @@ package struct SystemState: Sendable, Equatable {
     /// Nil if the cluster was never restored.
     package internal(set) var restoration: Restoration?
 
+    var tables = ItemTables()
     var memberTable = Table<NodeID, MemberRecord>()
-    var teamTable = Table<TextKey, TeamRecord>()
-    var queueTable = Table<TextKey, WorkQueue>()
-    var principalTable = Table<TextKey, DirectoryEntry>()
     var presenceTable = Table<TextKey, PresenceRecord>()
     var markTable = Table<TextKey, NotificationMark>()
     var tokenTable = Table<TextKey, AccessToken>()
     var noticeTable = Table<TextKey, OwnerNotice>()
-    var mailboxTable = Table<TextKey, MailboxRecord>()
-    var providerTable = Table<TextKey, MailProviderRecord>()
-    var replyTable = Table<TextKey, CannedReply>()
-    var viewTable = Table<TextKey, ViewRecord>()
-    var widgetTable = Table<TextKey, WidgetRecord>()
-    var webhookTable = Table<TextKey, WebhookRecord>()
-    var triggerTable = Table<TextKey, Trigger>()
-    var blockedTable = Table<TextKey, BlockedSenderRecord>()
-    var fieldTable = Table<TextKey, CustomFieldRecord>()
-    var articleTable = Table<TextKey, ArticleRecord>()
-    var logoTable = Table<TextKey, LogoRecord>()
     var endedSessionTable = Table<TextKey, EndedSessions>()
     /// Nil before the first rotation.
     var rotatedKey: TokenKey?
@@ -183,19 +170,19 @@ package struct SystemState: Sendable, Equatable {
         for recipient in queueTable[key]?.recipients ?? [] {
             queueByRecipient[TextKey(recipient)] = nil
         }
-        queueTable[key] = queue
+        tables.queue[key] = queue
         for recipient in queue.recipients { queueByRecipient[TextKey(recipient)] = queue.id }
     }
 
     private mutating func eraseQueue(_ queue: WorkQueue) {
         for recipient in queue.recipients { queueByRecipient[TextKey(recipient)] = nil }
-        queueTable[TextKey(queue.id.rawValue)] = nil
+        tables.queue[TextKey(queue.id.rawValue)] = nil
     }
 
     private mutating func storePrincipal(_ entry: DirectoryEntry) {
         let key = TextKey(entry.id.rawValue)
         if let old = principalTable[key] { unindex(old) }
-        principalTable[key] = entry
+        tables.principal[key] = entry
         principalsByRole[Int(entry.role.rawValue)] += 1
         for contact in entry.contacts { principalByContact[TextKey(contact)] = entry.id }
         for phone in entry.phones { staffByPhone[TextKey(phone)] = entry.id }
@@ -204,7 +191,7 @@ package struct SystemState: Sendable, Equatable {
 
     private mutating func erasePrincipal(_ entry: DirectoryEntry) {
         unindex(entry)
-        principalTable[TextKey(entry.id.rawValue)] = nil
+        tables.principal[TextKey(entry.id.rawValue)] = nil
     }
 
     private mutating func unindex(_ entry: DirectoryEntry) {

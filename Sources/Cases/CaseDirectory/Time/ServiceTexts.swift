@@ -1,25 +1,28 @@
+import CaseAPI
 import CaseModel
 import Primitives
 
 // Parses and formats service levels and opening hours.
 
 extension ServiceLevel {
-    /// Parses a service level such as `first-answer 4h`, optionally preceded by a priority, as in
-    /// `urgent first-answer 30m`. Returns nil if the text is invalid.
+    /// Parses a target such as `urgent first_response 30m`. Returns nil if the text is invalid.
     package init?(_ text: String) {
-        var words = text.split(separator: " ").map(String.init)
-        let priority = words.count == 3 ? Priority(label: words.removeFirst()) : nil
-        guard words.count == 2, (priority == nil) == (text.split(separator: " ").count == 2),
-            let target = SLATarget(label: words[0]), let within = TimeSpan(words[1]),
-            SystemLimits.slaTargetBounds.contains(within)
-        else { return nil }
-        self.init(target, priority, within: within)
+        guard let target = SLATarget(text: text) else { return nil }
+        self.init(target)
     }
 
-    /// The service level in the format that `init` parses.
+    /// Returns nil if the target has no metric, or its time is invalid.
+    package init?(_ target: SLATarget) {
+        guard let metric = target.metric, let within = TimeSpan(target.within),
+            SystemLimits.slaTargetBounds.contains(within)
+        else { return nil }
+        self.init(metric, target.priority, within: within)
+    }
+
+    /// The target in the format that `init` parses.
     package var text: String {
-        ([priority?.label, target.label, "\(within)"] as [String?]).compactMap { $0 }
-            .joined(separator: " ")
+        SLATarget.with { ($0.metric, $0.priority, $0.within) = (metric, priority, "\(within)") }
+            .text
     }
 }
 

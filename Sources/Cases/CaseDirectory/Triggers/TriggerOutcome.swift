@@ -95,7 +95,7 @@ extension NewCase {
 extension Trigger {
     fileprivate func acknowledgement(in state: SystemState) -> TriggerOutcome.Acknowledgement? {
         guard !noAcknowledgement else { return .withheld }
-        let text = state.item(CannedReply.self, named: acknowledgement)?.text ?? ""
+        let text = state.item(SavedReply.self, named: acknowledgement)?.text ?? ""
         return text.isEmpty ? nil : .savedReply(text)
     }
 }

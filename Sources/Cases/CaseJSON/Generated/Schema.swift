@@ -6,6 +6,7 @@ enum CaseStatus 1 new 2 escalated 3 assigned 4 open 5 parked 6 pending 7 resolve
 enum Role 1 requester 2 agent 3 supervisor 4 reviewer 5 ai_agent 6 admin 7 system 8 intake 9 integration
 enum ListOrder 1 created_descending 2 created 3 queue 4 changed_descending 5 due 6 live_first 7 work
 enum Priority 1 low 2 normal 3 high 4 urgent
+enum SLAMetric 1 first_response 2 next_response 3 resolution
 enum WorkStage 1 unassigned 2 to_answer 3 offered 4 to_follow_up 5 pending 6 parked 7 done
 enum Channel 1 email 2 chat 3 call 4 api 5 web_form
 enum LinkKind 1 follow_up_of 2 related_to 3 followed_up_by 4 merged_into 5 merged_from
@@ -80,7 +81,6 @@ message Problem
 message SavedView
 message PutViewRequest
 message RemoveViewRequest
-message ListViewsRequest
 message ListViewsResponse
 message CountedView
 message Principal
@@ -104,10 +104,10 @@ message Team
 message PutTeamRequest
 message ListTeamsResponse
 message Queue
-message Reply
-message MacroSteps
-message PutReplyRequest
-message ListRepliesResponse
+message SLATarget
+message SavedReply
+message PutSavedReplyRequest
+message ListSavedRepliesResponse
 message Widget
 message PutWidgetRequest
 message ListWidgetsResponse
@@ -115,7 +115,7 @@ message CustomField
 message PutFieldRequest
 message ListFieldsResponse
 message BlockedSender
-message BlockedSenderRequest
+message PutBlockedSenderRequest
 message ListBlockedSendersResponse
 message NewSigningKeyRequest
 message NewSigningKeyResponse
@@ -137,8 +137,20 @@ message Token
 message ListTokensResponse
 message SetupProgress
 message SetPreferencesRequest
+message Mailbox
+message InboxCounts
+message ImportMailboxRequest
+message MailProvider
+message ListMailboxesResponse
+message ListProvidersResponse
+message PutMailboxRequest
+message PutMailboxResponse
+message AuthorizeRequest
+message PutProviderRequest
+message TestMailboxRequest
+message TestMailboxResponse
+message TestStep
 message Trigger
-message ListTriggersRequest
 message ListTriggersResponse
 message PutTriggerRequest
 message TestTriggerRequest
@@ -167,7 +179,6 @@ message WebhookCustomer
 message PreviousValues
 message PreviousRequester
 message WebhookDelivery
-message ListWebhooksRequest
 message ListWebhooksResponse
 message PutWebhookRequest
 message WebhookRequest
@@ -252,19 +263,6 @@ message UploadRequest
 message UploadResponse
 message GetFileRequest
 message GetFileResponse
-message Mailbox
-message InboxCounts
-message ImportMailboxRequest
-message MailProvider
-message ListMailboxesRequest
-message ListMailboxesResponse
-message PutMailboxRequest
-message PutMailboxResponse
-message AuthorizeRequest
-message PutProviderRequest
-message TestMailboxRequest
-message TestMailboxResponse
-message TestStep
 message WelcomeRequest
 message WelcomeResponse
 message SetUpRequest
@@ -645,12 +643,14 @@ field SavedView 9 words string nullable
 field SavedView 10 order ListOrder optional nullable
 field PutViewRequest 1 idempotency_key string nullable
 field PutViewRequest 2 view SavedView required
-field PutViewRequest 3 only_new bool
-field PutViewRequest 4 replaces string nullable
+field PutViewRequest 3 create_only bool
+field PutViewRequest 5 rename_from string nullable
 field RemoveViewRequest 1 idempotency_key string nullable
 field RemoveViewRequest 2 name string required
 field RemoveViewRequest 3 shared bool
 field ListViewsResponse 1 views SavedView list
+field ListViewsResponse 2 next_page_token string nullable
+field ListViewsResponse 3 directory_version uint64
 field CountedView 1 view SavedView
 field CountedView 2 count uint64 optional nullable
 field Principal 1 name string required
@@ -673,8 +673,9 @@ field Principal 241 language string nullable
 field Principal 226 signature string nullable
 field PutPrincipalRequest 1 idempotency_key string nullable
 field PutPrincipalRequest 2 principal Principal required
-field PutPrincipalRequest 3 only_new bool
+field PutPrincipalRequest 3 create_only bool
 field PutPrincipalRequest 4 directory_version uint64
+field PutPrincipalRequest 5 rename_from string nullable
 field HereRequest 1 case_id case nullable
 field SetPresenceRequest 1 idempotency_key string nullable
 field SetPresenceRequest 2 name string nullable
@@ -708,19 +709,21 @@ field RestoreRequest 3 name string required
 field NameRequest 1 idempotency_key string nullable
 field NameRequest 2 name string required
 field DirectoryReceipt 1 directory_version uint64
-field ListDirectoryRequest 1 after string nullable
+field ListDirectoryRequest 1 page_token string nullable
 field ListDirectoryRequest 2 page_size uint32
+field ListDirectoryRequest 3 name string nullable
 field ListPrincipalsResponse 1 principals Principal list
-field ListPrincipalsResponse 2 more bool
+field ListPrincipalsResponse 2 next_page_token string nullable
 field ListPrincipalsResponse 3 directory_version uint64
 field Team 1 name string required
 field Team 2 display_name string nullable
 field PutTeamRequest 1 idempotency_key string nullable
 field PutTeamRequest 2 team Team required
-field PutTeamRequest 3 only_new bool
+field PutTeamRequest 3 create_only bool
 field PutTeamRequest 4 directory_version uint64
+field PutTeamRequest 5 rename_from string nullable
 field ListTeamsResponse 1 teams Team list
-field ListTeamsResponse 2 more bool
+field ListTeamsResponse 2 next_page_token string nullable
 field ListTeamsResponse 3 directory_version uint64
 field Queue 1 name string required
 field Queue 2 team string required
@@ -733,7 +736,8 @@ field Queue 7 signature string nullable
 field Queue 8 skills string list
 field Queue 9 offer_time string nullable
 field Queue 10 ai_first bool
-field Queue 11 service_levels string list
+field Queue 11 sla_targets SLATarget list
+field Queue 480 no_sla bool
 field Queue 12 hours string nullable
 field Queue 13 holidays string list
 field Queue 14 zone string nullable
@@ -746,21 +750,24 @@ field Queue 23 silence_after string nullable
 field Queue 26 helpers string list
 field Queue 170 ai_agent bool
 field Queue 310 chats_only bool
-field Reply 1 name string required
-field Reply 2 text string nullable
-field Reply 3 steps MacroSteps
-field MacroSteps 1 add_tags string list
-field MacroSteps 2 remove_tags string list
-field MacroSteps 3 priority Priority optional nullable
-field MacroSteps 4 queue string nullable
-field MacroSteps 5 status CaseStatus optional nullable
-field PutReplyRequest 1 idempotency_key string nullable
-field PutReplyRequest 2 reply Reply required
-field PutReplyRequest 3 only_new bool
-field PutReplyRequest 4 directory_version uint64
-field ListRepliesResponse 1 replies Reply list
-field ListRepliesResponse 2 more bool
-field ListRepliesResponse 3 directory_version uint64
+field SLATarget 1 metric SLAMetric required
+field SLATarget 2 priority Priority optional nullable
+field SLATarget 3 within string required
+field SavedReply 1 name string required
+field SavedReply 2 text string nullable
+field SavedReply 3 add_tags string list
+field SavedReply 4 remove_tags string list
+field SavedReply 5 priority Priority optional nullable
+field SavedReply 6 queue string nullable
+field SavedReply 7 status CaseStatus optional nullable
+field PutSavedReplyRequest 1 idempotency_key string nullable
+field PutSavedReplyRequest 2 reply SavedReply required
+field PutSavedReplyRequest 3 create_only bool
+field PutSavedReplyRequest 4 directory_version uint64
+field PutSavedReplyRequest 5 rename_from string nullable
+field ListSavedRepliesResponse 1 replies SavedReply list
+field ListSavedRepliesResponse 2 next_page_token string nullable
+field ListSavedRepliesResponse 3 directory_version uint64
 field Widget 1 name string required
 field Widget 2 queue string nullable
 field Widget 3 sites string list
@@ -769,31 +776,35 @@ field Widget 6 privacy_link string nullable
 field Widget 7 key_made_at time nullable read-only
 field PutWidgetRequest 1 idempotency_key string nullable
 field PutWidgetRequest 2 widget Widget required
-field PutWidgetRequest 3 only_new bool
+field PutWidgetRequest 3 create_only bool
 field PutWidgetRequest 4 directory_version uint64
+field PutWidgetRequest 5 rename_from string nullable
 field ListWidgetsResponse 1 widgets Widget list
-field ListWidgetsResponse 2 more bool
+field ListWidgetsResponse 2 next_page_token string nullable
 field ListWidgetsResponse 3 directory_version uint64
 field CustomField 1 name string required
 field CustomField 2 display_name string nullable
-field CustomField 3 kind FieldKind nullable
+field CustomField 3 kind FieldKind optional nullable
 field CustomField 4 choices string list
 field CustomField 5 position uint32
 field PutFieldRequest 1 idempotency_key string nullable
 field PutFieldRequest 2 field CustomField required
-field PutFieldRequest 3 only_new bool
+field PutFieldRequest 3 create_only bool
 field PutFieldRequest 4 directory_version uint64
+field PutFieldRequest 5 rename_from string nullable
 field ListFieldsResponse 1 fields CustomField list
-field ListFieldsResponse 2 more bool
+field ListFieldsResponse 2 next_page_token string nullable
 field ListFieldsResponse 3 directory_version uint64
-field BlockedSender 1 name string nullable
-field BlockedSender 2 blocked_at time
-field BlockedSender 3 blocked_by string nullable
-field BlockedSender 4 case_id case nullable
-field BlockedSenderRequest 1 idempotency_key string nullable
-field BlockedSenderRequest 2 sender string required
+field BlockedSender 1 name string required
+field BlockedSender 2 blocked_at time read-only
+field BlockedSender 3 blocked_by string nullable read-only
+field BlockedSender 4 case_id case nullable read-only
+field PutBlockedSenderRequest 1 idempotency_key string nullable
+field PutBlockedSenderRequest 2 sender BlockedSender required
+field PutBlockedSenderRequest 3 create_only bool
+field PutBlockedSenderRequest 5 rename_from string nullable
 field ListBlockedSendersResponse 1 senders BlockedSender list
-field ListBlockedSendersResponse 2 more bool
+field ListBlockedSendersResponse 2 next_page_token string nullable
 field ListBlockedSendersResponse 3 directory_version uint64
 field NewSigningKeyRequest 1 widget string required
 field NewSigningKeyResponse 1 key string nullable
@@ -810,10 +821,11 @@ field BoardLine 4 oldest_at time nullable
 field BoardLine 5 obstacle Obstacle nullable
 field PutQueueRequest 1 idempotency_key string nullable
 field PutQueueRequest 2 queue Queue required
-field PutQueueRequest 3 only_new bool
+field PutQueueRequest 3 create_only bool
 field PutQueueRequest 4 directory_version uint64
+field PutQueueRequest 5 rename_from string nullable
 field ListQueuesResponse 1 queues Queue list
-field ListQueuesResponse 2 more bool
+field ListQueuesResponse 2 next_page_token string nullable
 field ListQueuesResponse 3 directory_version uint64
 field IssueTokenRequest 1 idempotency_key string nullable
 field IssueTokenRequest 2 principal string required
@@ -844,7 +856,7 @@ field Token 5 revoked bool
 field Token 6 kind TokenKind required
 field Token 7 name string nullable
 field ListTokensResponse 1 tokens Token list
-field ListTokensResponse 2 more bool
+field ListTokensResponse 2 next_page_token string nullable
 field ListTokensResponse 3 directory_version uint64
 field SetupProgress 1 mailbox bool
 field SetupProgress 2 signature bool
@@ -862,6 +874,59 @@ field SetPreferencesRequest 3 signature string optional nullable cleared-by-null
 field SetPreferencesRequest 4 language string optional nullable cleared-by-null
 field SetPreferencesRequest 5 email_notifications bool optional nullable
 field SetPreferencesRequest 6 name string nullable
+field Mailbox 1 address string required
+field Mailbox 2 queue string nullable
+field Mailbox 3 imap string nullable
+field Mailbox 4 smtp string nullable
+field Mailbox 5 user string nullable
+field Mailbox 6 provider string nullable
+field Mailbox 7 connected_at time nullable read-only
+field Mailbox 8 problem string nullable read-only
+field Mailbox 9 takes_tags bool read-only
+field Mailbox 10 smtp_user string nullable
+field Mailbox 11 uses_relay bool
+field Mailbox 12 imports string nullable
+field Mailbox 13 inbox InboxCounts read-only
+field InboxCounts 1 all uint32
+field InboxCounts 2 unread uint32
+field InboxCounts 3 today uint32
+field ImportMailboxRequest 1 address string required
+field ImportMailboxRequest 2 imports string required
+field MailProvider 1 name string required
+field MailProvider 2 authorize_url string nullable
+field MailProvider 3 token_url string nullable
+field MailProvider 4 scopes string nullable
+field MailProvider 5 imap string nullable
+field MailProvider 6 smtp string nullable
+field MailProvider 7 client_id string nullable
+field ListMailboxesResponse 1 mailboxes Mailbox list
+field ListMailboxesResponse 2 next_page_token string nullable
+field ListMailboxesResponse 3 directory_version uint64
+field ListProvidersResponse 1 providers MailProvider list
+field ListProvidersResponse 2 next_page_token string nullable
+field ListProvidersResponse 3 directory_version uint64
+field PutMailboxRequest 1 mailbox Mailbox required
+field PutMailboxRequest 2 password string nullable
+field PutMailboxRequest 3 redirect_uri string nullable
+field PutMailboxRequest 4 smtp_password string nullable
+field PutMailboxRequest 5 create_only bool
+field PutMailboxRequest 6 rename_from string nullable
+field PutMailboxResponse 1 authorize_url string nullable
+field PutMailboxResponse 2 inbox InboxCounts
+field AuthorizeRequest 1 code string required
+field AuthorizeRequest 2 state string required
+field PutProviderRequest 1 provider MailProvider required
+field PutProviderRequest 2 client_secret string nullable
+field PutProviderRequest 3 create_only bool
+field PutProviderRequest 4 rename_from string nullable
+field TestMailboxRequest 1 address string required
+field TestMailboxRequest 2 reply_to string required
+field TestMailboxRequest 3 key string required
+field TestMailboxResponse 1 steps TestStep list
+field TestMailboxResponse 2 problem string nullable
+field TestMailboxResponse 3 done bool
+field TestStep 1 name string required
+field TestStep 2 milliseconds uint32
 field Trigger 1 name string nullable
 field Trigger 2 position uint32
 field Trigger 3 disabled bool
@@ -882,11 +947,13 @@ field Trigger 35 no_acknowledgement bool
 field Trigger 36 no_ai_agent bool
 field Trigger 37 trash bool
 field ListTriggersResponse 1 triggers Trigger list
-field ListTriggersResponse 2 directory_version uint64
+field ListTriggersResponse 2 next_page_token string nullable
+field ListTriggersResponse 3 directory_version uint64
 field PutTriggerRequest 1 idempotency_key string nullable
 field PutTriggerRequest 2 trigger Trigger required
-field PutTriggerRequest 3 only_new bool
+field PutTriggerRequest 3 create_only bool
 field PutTriggerRequest 4 directory_version uint64
+field PutTriggerRequest 5 rename_from string nullable
 field TestTriggerRequest 1 trigger Trigger required
 field TestTriggerResponse 1 matches TriggerMatch list
 field TestTriggerResponse 2 tested uint32
@@ -1047,10 +1114,13 @@ field WebhookDelivery 8 customer_id string nullable
 field WebhookDelivery 9 refusals uint32
 field WebhookDelivery 330 case_number uint64 nullable
 field ListWebhooksResponse 1 webhooks Webhook list
+field ListWebhooksResponse 2 next_page_token string nullable
+field ListWebhooksResponse 3 directory_version uint64
 field PutWebhookRequest 1 idempotency_key string nullable
 field PutWebhookRequest 2 webhook Webhook required
-field PutWebhookRequest 3 only_new bool
+field PutWebhookRequest 3 create_only bool
 field PutWebhookRequest 4 directory_version uint64
+field PutWebhookRequest 5 rename_from string nullable
 field WebhookRequest 1 name string required
 field WebhookSecretRequest 1 name string required
 field WebhookSecretRequest 2 renew bool
@@ -1407,7 +1477,7 @@ field DeskResponse 6 history HistoryResponse
 field DeskResponse 7 customers_cases ListResponse
 field DeskResponse 8 queues ListQueuesResponse optional nullable
 field DeskResponse 9 principals ListPrincipalsResponse
-field DeskResponse 10 replies ListRepliesResponse
+field DeskResponse 10 replies ListSavedRepliesResponse
 field DeskResponse 130 customer Customer optional nullable
 field DeskResponse 131 customers_case_count uint64
 field DeskResponse 350 other_teams_case_count uint64
@@ -1435,51 +1505,6 @@ field GetFileResponse 1 file Attachment optional nullable
 field GetFileResponse 2 content bytes
 field GetFileResponse 3 more bool
 field GetFileResponse 4 viewable_type string nullable
-field Mailbox 1 address string required
-field Mailbox 2 queue string nullable
-field Mailbox 3 imap string nullable
-field Mailbox 4 smtp string nullable
-field Mailbox 5 user string nullable
-field Mailbox 6 provider string nullable
-field Mailbox 7 connected_at time nullable read-only
-field Mailbox 8 problem string nullable read-only
-field Mailbox 9 takes_tags bool read-only
-field Mailbox 10 smtp_user string nullable
-field Mailbox 11 uses_relay bool
-field Mailbox 12 imports string nullable
-field Mailbox 13 inbox InboxCounts read-only
-field InboxCounts 1 all uint32
-field InboxCounts 2 unread uint32
-field InboxCounts 3 today uint32
-field ImportMailboxRequest 1 address string required
-field ImportMailboxRequest 2 imports string required
-field MailProvider 1 name string required
-field MailProvider 2 authorize_url string nullable
-field MailProvider 3 token_url string nullable
-field MailProvider 4 scopes string nullable
-field MailProvider 5 imap string nullable
-field MailProvider 6 smtp string nullable
-field MailProvider 7 client_id string nullable
-field ListMailboxesResponse 1 mailboxes Mailbox list
-field ListMailboxesResponse 2 providers MailProvider list
-field PutMailboxRequest 1 mailbox Mailbox required
-field PutMailboxRequest 2 password string nullable
-field PutMailboxRequest 3 redirect_uri string nullable
-field PutMailboxRequest 4 smtp_password string nullable
-field PutMailboxResponse 1 authorize_url string nullable
-field PutMailboxResponse 2 inbox InboxCounts
-field AuthorizeRequest 1 code string required
-field AuthorizeRequest 2 state string required
-field PutProviderRequest 1 provider MailProvider required
-field PutProviderRequest 2 client_secret string nullable
-field TestMailboxRequest 1 address string required
-field TestMailboxRequest 2 reply_to string required
-field TestMailboxRequest 3 key string required
-field TestMailboxResponse 1 steps TestStep list
-field TestMailboxResponse 2 problem string nullable
-field TestMailboxResponse 3 done bool
-field TestStep 1 name string required
-field TestStep 2 milliseconds uint32
 field WelcomeResponse 1 company string nullable
 field WelcomeResponse 2 emails_links bool
 field WelcomeResponse 3 awaits_setup bool
@@ -1765,7 +1790,11 @@ field Article 13 text_bytes uint32 read-only
 field GetArticleRequest 1 name string required
 field GetArticleRequest 2 version uint64
 field ListArticlesRequest 1 words string nullable
+field ListArticlesRequest 2 page_size uint32
+field ListArticlesRequest 3 page_token string nullable
 field ListArticlesResponse 1 articles Article list
+field ListArticlesResponse 2 next_page_token string nullable
+field ListArticlesResponse 3 directory_version uint64
 field ArticleVersionsRequest 1 name string required
 field ArticleVersionsRequest 2 page_size uint32
 field ArticleVersionsRequest 3 page_token string nullable
@@ -1773,7 +1802,8 @@ field ArticleVersionsResponse 1 versions Article list
 field ArticleVersionsResponse 2 next_page_token string nullable
 field PutArticleRequest 1 idempotency_key string nullable
 field PutArticleRequest 2 article Article required
-field PutArticleRequest 3 only_new bool
+field PutArticleRequest 3 create_only bool
+field PutArticleRequest 5 rename_from string nullable
 field AddQuestionRequest 1 idempotency_key string nullable
 field AddQuestionRequest 2 name string required
 field AddQuestionRequest 3 question string required
@@ -1846,11 +1876,12 @@ method /casecluster.v1.Directory/PutQueue PutQueueRequest DirectoryReceipt publi
 method /casecluster.v1.Directory/RemoveQueue NameRequest DirectoryReceipt public
 method /casecluster.v1.Directory/ListQueues ListDirectoryRequest ListQueuesResponse public
 method /casecluster.v1.Directory/IssueToken IssueTokenRequest IssueTokenResponse public
-method /casecluster.v1.Directory/PutReply PutReplyRequest DirectoryReceipt public
-method /casecluster.v1.Directory/ListReplies ListDirectoryRequest ListRepliesResponse public
+method /casecluster.v1.Directory/PutSavedReply PutSavedReplyRequest DirectoryReceipt public
+method /casecluster.v1.Directory/RemoveSavedReply NameRequest DirectoryReceipt public
+method /casecluster.v1.Directory/ListSavedReplies ListDirectoryRequest ListSavedRepliesResponse public
 method /casecluster.v1.Directory/PutView PutViewRequest DirectoryReceipt public
 method /casecluster.v1.Directory/RemoveView RemoveViewRequest DirectoryReceipt public
-method /casecluster.v1.Directory/ListViews ListViewsRequest ListViewsResponse public
+method /casecluster.v1.Directory/ListViews ListDirectoryRequest ListViewsResponse public
 method /casecluster.v1.Directory/PutWidget PutWidgetRequest DirectoryReceipt public
 method /casecluster.v1.Directory/RemoveWidget NameRequest DirectoryReceipt public
 method /casecluster.v1.Directory/ListWidgets ListDirectoryRequest ListWidgetsResponse public
@@ -1859,8 +1890,8 @@ method /casecluster.v1.Directory/SetLogo SetLogoRequest DirectoryReceipt public
 method /casecluster.v1.Directory/PutField PutFieldRequest DirectoryReceipt public
 method /casecluster.v1.Directory/RemoveField NameRequest DirectoryReceipt public
 method /casecluster.v1.Directory/ListFields ListDirectoryRequest ListFieldsResponse public
-method /casecluster.v1.Directory/BlockSender BlockedSenderRequest DirectoryReceipt public
-method /casecluster.v1.Directory/UnblockSender BlockedSenderRequest DirectoryReceipt public
+method /casecluster.v1.Directory/PutBlockedSender PutBlockedSenderRequest DirectoryReceipt public
+method /casecluster.v1.Directory/RemoveBlockedSender NameRequest DirectoryReceipt public
 method /casecluster.v1.Directory/ListBlockedSenders ListDirectoryRequest ListBlockedSendersResponse public
 method /casecluster.v1.Directory/Board BoardRequest BoardResponse public
 method /casecluster.v1.Directory/RevokeToken NameRequest DirectoryReceipt public
@@ -1872,7 +1903,16 @@ method /casecluster.v1.Directory/ListTokens ListDirectoryRequest ListTokensRespo
 method /casecluster.v1.Directory/Changes ChangesRequest ChangesResponse public
 method /casecluster.v1.Directory/VerifyChanges VerifyChangesRequest VerifyChangesResponse public
 method /casecluster.v1.Directory/Restore RestoreRequest DirectoryReceipt public
-method /casecluster.v1.Triggers/List ListTriggersRequest ListTriggersResponse public
+method /casecluster.v1.Mailboxes/List ListDirectoryRequest ListMailboxesResponse public
+method /casecluster.v1.Mailboxes/Put PutMailboxRequest PutMailboxResponse public
+method /casecluster.v1.Mailboxes/Authorize AuthorizeRequest PutMailboxResponse public
+method /casecluster.v1.Mailboxes/ChooseImports ImportMailboxRequest DirectoryReceipt public
+method /casecluster.v1.Mailboxes/Remove NameRequest DirectoryReceipt public
+method /casecluster.v1.Mailboxes/ListProviders ListDirectoryRequest ListProvidersResponse public
+method /casecluster.v1.Mailboxes/PutProvider PutProviderRequest DirectoryReceipt public
+method /casecluster.v1.Mailboxes/RemoveProvider NameRequest DirectoryReceipt public
+method /casecluster.v1.Mailboxes/Test TestMailboxRequest TestMailboxResponse public
+method /casecluster.v1.Triggers/List ListDirectoryRequest ListTriggersResponse public
 method /casecluster.v1.Triggers/Put PutTriggerRequest DirectoryReceipt public
 method /casecluster.v1.Triggers/Remove NameRequest DirectoryReceipt public
 method /casecluster.v1.Triggers/Test TestTriggerRequest TestTriggerResponse public
@@ -1883,7 +1923,7 @@ method /casecluster.v1.Customers/Change ChangeCustomerRequest CustomerReceipt pu
 method /casecluster.v1.Customers/Merge MergeCustomersRequest CustomerReceipt public
 method /casecluster.v1.Customers/UndoMerge UndoCustomerMergeRequest CustomerReceipt public
 method /casecluster.v1.Customers/Erase EraseCustomerRequest CustomerErasure public
-method /casecluster.v1.Webhooks/List ListWebhooksRequest ListWebhooksResponse public
+method /casecluster.v1.Webhooks/List ListDirectoryRequest ListWebhooksResponse public
 method /casecluster.v1.Webhooks/Put PutWebhookRequest DirectoryReceipt public
 method /casecluster.v1.Webhooks/Remove NameRequest DirectoryReceipt public
 method /casecluster.v1.Webhooks/Secret WebhookSecretRequest WebhookSecretResponse public
@@ -1914,13 +1954,6 @@ method /casecluster.v1.Cases/GetFile GetFileRequest GetFileResponse public
 method /casecluster.v1.Cases/Mails MailsRequest MailsResponse public
 method /casecluster.v1.Cases/RetryMails RetryMailsRequest RetryMailsResponse public
 method /casecluster.v1.Cases/PreviewEmail PreviewEmailRequest EmailPreview public
-method /casecluster.v1.Mailboxes/List ListMailboxesRequest ListMailboxesResponse public
-method /casecluster.v1.Mailboxes/Put PutMailboxRequest PutMailboxResponse public
-method /casecluster.v1.Mailboxes/Authorize AuthorizeRequest PutMailboxResponse public
-method /casecluster.v1.Mailboxes/ChooseImports ImportMailboxRequest DirectoryReceipt public
-method /casecluster.v1.Mailboxes/Remove NameRequest DirectoryReceipt public
-method /casecluster.v1.Mailboxes/PutProvider PutProviderRequest DirectoryReceipt public
-method /casecluster.v1.Mailboxes/Test TestMailboxRequest TestMailboxResponse public
 method /casecluster.v1.Access/Welcome WelcomeRequest WelcomeResponse internal
 method /casecluster.v1.Access/SetUp SetUpRequest SignInToken internal
 method /casecluster.v1.Access/RequestLink RequestLinkRequest RequestLinkResponse internal

@@ -8,8 +8,8 @@ extension QueueService {
 
     /// The SLA of sample cases, as long as neither the company nor their queue has one.
     static let ofSamples = QueueService(levels: [
-        ServiceLevel(.firstAnswer, within: sampleResponseTime),
-        ServiceLevel(.nextAnswer, within: sampleResponseTime),
+        ServiceLevel(.firstResponse, within: sampleResponseTime),
+        ServiceLevel(.nextResponse, within: sampleResponseTime),
     ])
 }
 

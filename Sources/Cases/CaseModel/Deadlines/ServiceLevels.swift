@@ -2,8 +2,8 @@ import Primitives
 
 extension QueueService {
     /// Returns the service level's time limit for a priority, or nil if none is configured.
-    package func time(for target: SLATarget, _ priority: Priority) -> TimeSpan? {
-        let fitting = levels.filter { $0.target == target }
+    package func time(for target: SLAMetric, _ priority: Priority) -> TimeSpan? {
+        let fitting = levels.filter { $0.metric == target }
         let level =
             fitting.first { $0.priority == priority } ?? fitting.first { $0.priority == nil }
         return level?.within
@@ -93,10 +93,10 @@ extension CaseRecord {
             workTime = TimeSpan(milliseconds: workTime.milliseconds + time.milliseconds)
             workedOnSince = nil
         }
-        let answer: SLATarget = firstResponseAt == nil ? .firstAnswer : .nextAnswer
+        let answer: SLAMetric = firstResponseAt == nil ? .firstResponse : .nextResponse
         answerClock = clock(answer, since: waitsSince, service, before: answerClock, at: at)
         solutionClock = clock(
-            .solution,
+            .resolution,
             since: workedOnSince,
             used: workTime,
             service,
@@ -108,12 +108,12 @@ extension CaseRecord {
 
     /// Returns the deadline that the case would have with the targets of the cases around it, so
     /// that it sorts among them by its wait.
-    private func standIn(for answer: SLATarget, _ service: QueueService?) -> Timestamp? {
+    private func standIn(for answer: SLAMetric, _ service: QueueService?) -> Timestamp? {
         let isUnattended = stage == .unassigned || stage == .offered || stage == .toAnswer
         guard let since = waitsSince ?? (isUnattended ? queuedAt : nil) else { return nil }
         if var others = service, !(others.levels.isEmpty && others.standInLevels.isEmpty) {
             if others.levels.isEmpty { others.levels = others.standInLevels }
-            for target in [answer, .firstAnswer, .nextAnswer, .solution] {
+            for target in [answer, .firstResponse, .nextResponse, .resolution] {
                 guard let time = others.time(for: target, priority) else { continue }
                 return others.hours.adding(time, to: since)
             }
@@ -123,7 +123,7 @@ extension CaseRecord {
     }
 
     private func clock(
-        _ target: SLATarget,
+        _ target: SLAMetric,
         since: Timestamp?,
         used: TimeSpan = .seconds(0),
         _ service: QueueService?,
@@ -132,7 +132,7 @@ extension CaseRecord {
     ) -> ServiceClock? {
         guard let service, let within = service.time(for: target, priority) else { return nil }
         guard let since else {
-            guard target == .solution, let before else { return nil }
+            guard target == .resolution, let before else { return nil }
             let never = Timestamp.distantFuture
             return ServiceClock(nearAt: never, dueAt: never, stage: before.stage)
         }

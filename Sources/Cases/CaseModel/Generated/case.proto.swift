@@ -20,26 +20,6 @@ package enum ServiceGoal: UInt8, ProtoEnumeration {
     }
 }
 
-/// A kind of service-level target that a queue can promise its customers.
-package enum SLATarget: UInt8, ProtoEnumeration {
-    package typealias RawValue = UInt8
-
-    /// The first staff reply.
-    case firstAnswer = 1
-    /// Each later reply, measured from the customer's message.
-    case nextAnswer = 2
-    /// A solution. The time in which a case is parked or pending does not count.
-    case solution = 3
-
-    package var label: String {
-        switch self {
-        case .firstAnswer: "first-answer"
-        case .nextAnswer: "next-answer"
-        case .solution: "solution"
-        }
-    }
-}
-
 /// A case as the state machine stores it. Messages and notes are stored separately, as history
 /// entries.
 ///
@@ -2543,7 +2523,7 @@ package struct ServiceClock: Hashable, Sendable, ProtoMessage {
 
 /// A service-level target and its time limit.
 package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
-    package var target: SLATarget
+    package var metric: SLAMetric
     /// The priority that this level applies to. Nil applies to all priorities without a level of their
     /// own.
     package var priority: Priority?
@@ -2551,11 +2531,11 @@ package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
     package var within: TimeSpan
 
     package init(
-        _ target: SLATarget,
+        _ metric: SLAMetric,
         _ priority: Priority? = nil,
         within: TimeSpan
     ) {
-        self.target = target
+        self.metric = metric
         self.priority = priority
         self.within = within
     }
@@ -2563,11 +2543,11 @@ package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
     package func writeFields(to writer: inout ProtoWriter) {
         writer.plain(3, self.within)
         writer.optional(2, self.priority)
-        writer.plain(1, self.target)
+        writer.plain(1, self.metric)
     }
 
     package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.target = try reader.plain(1)
+        self.metric = try reader.plain(1)
         self.priority = try reader.optional(2)
         self.within = try reader.plain(3)
     }
@@ -2575,7 +2555,7 @@ package struct ServiceLevel: Hashable, Sendable, ProtoMessage {
 
 /// A queue's service levels and opening hours.
 package struct QueueService: Hashable, Sendable, ProtoMessage {
-    /// At most one level for each combination of promise and priority.
+    /// At most one level for each combination of metric and priority.
     package var levels: [ServiceLevel]
     /// Only these hours count towards a service-level deadline.
     package var hours: OpeningHours

@@ -63,7 +63,7 @@ extension CaseRecord {
         // A paused clock has no deadline, and one that resumes in closed hours is due at the next
         // opening. Yet its time may be used up, as after a transfer to a queue with a shorter target.
         if isResolution, milestones[.resolutionTarget]?.value == 1,
-            let limit = service[before.queue]?.time(for: .solution, before.priority),
+            let limit = service[before.queue]?.time(for: .resolution, before.priority),
             workTime.milliseconds > limit.milliseconds
         {
             reach(.resolutionTarget, by: owner, 0)

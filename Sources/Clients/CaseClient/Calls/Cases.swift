@@ -49,8 +49,7 @@ extension CaseClient.Cases {
         // Clear the idempotency key, so that each command below generates its own.
         var options = options
         options.idempotencyKey = nil
-        if try await client.directory.principal(named: agent, options: options)?.takesCases == true
-        {
+        if try await Principal.named(agent, on: client, options: options)?.takesCases == true {
             try await client.directory.setPresence(.away, of: agent, options: options)
         }
         var query = ListRequest.with {

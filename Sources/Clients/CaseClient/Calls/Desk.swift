@@ -14,15 +14,15 @@ extension CaseClient.Cases {
         for filter in query.lists where isCut {
             page.lists.append(try await list(filter, options: options))
         }
-        if page.queues?.more != false {
+        if page.queues?.nextPageToken.isEmpty != true {
             let all = try await client.directory.queues(options: options)
             page.queues = .with { $0.queues = all }
         }
-        if isCut && query.principals || page.principals.more {
+        if isCut && query.principals || !page.principals.nextPageToken.isEmpty {
             page.principals.principals = try await client.directory.principals(options: options)
         }
         guard let record = page.opened else { return page }
-        if isCut && !query.isUpdate || page.replies.more {
+        if isCut && !query.isUpdate || !page.replies.nextPageToken.isEmpty {
             page.replies.replies = try await client.directory.replies(options: options)
         }
         if isCut || !page.history.nextPageToken.isEmpty {

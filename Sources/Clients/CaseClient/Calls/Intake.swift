@@ -32,19 +32,3 @@ extension SubmitRequest.Contact {
     /// The maximum size of an email in bytes. A chat or call has at most 1 MiB.
     public static let bytesMax = RequestLimits.mailBytesMax
 }
-
-extension CaseClient.Mailboxes {
-    /// Returns the URL of the OAuth provider's sign-in page. After the admin signs in there, the
-    /// provider sends the browser to `redirect`.
-    public func authorizationURL(
-        for mailbox: Mailbox,
-        redirect: String,
-        options: CaseCallOptions = CaseCallOptions()
-    ) async throws(CaseClientError) -> String {
-        try await client.read(
-            MailboxesMethods.put,
-            .with { ($0.mailbox, $0.redirectUri) = (mailbox, redirect) },
-            options
-        ).authorizeURL
-    }
-}

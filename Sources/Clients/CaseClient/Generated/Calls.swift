@@ -95,14 +95,34 @@ extension CaseClient {
     /// The calls of the service `Directory`.
     public var directory: Directory { Directory(client: self) }
 
-    /// Manages principals, teams, queues and tokens. The system Raft group stores this directory.
+    /// Manages users, teams, queues, saved replies, views, widgets, custom fields, blocked senders and
+    /// tokens. Each kind is listed, put and removed in the same way. A put replaces the whole item, and
+    /// one that changes nothing succeeds without an event in the audit log.
     public struct Directory: Sendable {
         let client: CaseClient
+
+        /// Adds or replaces a principal.
+        /// - Parameters:
+        ///   - principal: The complete principal.
+        ///   - condition: A precondition, such as that the name is free.
+        ///   - renameFrom: The principal's present name. It must exist, and can't get another name, because cases refer to
+        ///     it. Change `display_name` instead.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ principal: Principal,
+            if condition: DirectoryCondition = .always,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.putPrincipal, .with { $0.principal = principal; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
+        }
 
         /// Removes a person or program from the directory. Their tokens become invalid, and they no longer
         /// own their cases.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -111,6 +131,20 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
             try await client.command(DirectoryMethods.removePrincipal, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Lists principals.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by name.
+        public func principals(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Principal] {
+            try await PagedList<Principal>(client, DirectoryMethods.listPrincipals, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.principals }).collect()
         }
 
         /// Sets whether an agent accepts new cases. The caller must be that agent or a supervisor.
@@ -164,9 +198,27 @@ extension CaseClient {
             try await client.read(DirectoryMethods.me, .init(), options)
         }
 
+        /// Adds or replaces a team.
+        /// - Parameters:
+        ///   - team: The complete team.
+        ///   - condition: A precondition, such as that the name is free.
+        ///   - renameFrom: The team's present name. It must exist, and can't get another name, because cases refer to it.
+        ///     Change `display_name` instead.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ team: Team,
+            if condition: DirectoryCondition = .always,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.putTeam, .with { $0.team = team; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
+        }
+
         /// Removes a team that nothing refers to.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -177,9 +229,41 @@ extension CaseClient {
             try await client.command(DirectoryMethods.removeTeam, .with { $0.name = name }, options).directoryVersion
         }
 
+        /// Lists teams.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by name.
+        public func teams(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Team] {
+            try await PagedList<Team>(client, DirectoryMethods.listTeams, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.teams }).collect()
+        }
+
+        /// Adds or replaces a queue.
+        /// - Parameters:
+        ///   - queue: The complete queue.
+        ///   - condition: A precondition, such as that the name is free.
+        ///   - renameFrom: The queue's present name. It must exist, and can't get another name, because cases refer to it.
+        ///     Change `display_name` instead.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ queue: Queue,
+            if condition: DirectoryCondition = .always,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.putQueue, .with { $0.queue = queue; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
+        }
+
         /// Removes a queue. The queue must not be the default queue, and all of its cases must have ended.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -190,20 +274,79 @@ extension CaseClient {
             try await client.command(DirectoryMethods.removeQueue, .with { $0.name = name }, options).directoryVersion
         }
 
+        /// Lists queues.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by name.
+        public func queues(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Queue] {
+            try await PagedList<Queue>(client, DirectoryMethods.listQueues, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.queues }).collect()
+        }
+
+        /// Adds, replaces or renames a saved reply or macro. Supervisors may also call this.
+        /// - Parameters:
+        ///   - reply: The complete saved reply.
+        ///   - condition: A precondition, such as that the name is free.
+        ///   - renameFrom: The saved reply's present name, to rename it. It must exist, and the new name must be free.
+        ///     Triggers that send it follow.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ reply: SavedReply,
+            if condition: DirectoryCondition = .always,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.putSavedReply, .with { $0.reply = reply; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
+        }
+
+        /// Removes a saved reply that no trigger sends. Supervisors may also call this.
+        /// - Parameters:
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func removeSavedReply(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.removeSavedReply, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Lists saved replies.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by name.
+        public func replies(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [SavedReply] {
+            try await PagedList<SavedReply>(client, DirectoryMethods.listSavedReplies, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.replies }).collect()
+        }
+
         /// Adds, replaces or renames a saved view. Staff keep their own views, and supervisors also the
         /// shared ones.
         /// - Parameters:
-        ///   - view: The complete view. Required.
-        ///   - onlyNew: If true, the request fails when a view has that name.
-        ///   - replaces: The view's present name, to change or rename a view that must exist. The new name must be free.
+        ///   - view: The complete view.
+        ///   - createOnly: If true, the call fails with the kind `exists` if the name is taken.
+        ///   - renameFrom: The view's present name, to rename it. It must exist, and the new name must be free.
         ///   - options: The idempotency key, deadline and token of this call.
         public func put(
             _ view: SavedView,
-            onlyNew: Bool = false,
-            replacing replaces: String = "",
+            createOnly: Bool = false,
+            renaming renameFrom: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) {
-            _ = try await client.command(DirectoryMethods.putView, .with { $0.view = view; $0.onlyNew = onlyNew; $0.replaces = replaces }, options)
+            _ = try await client.command(DirectoryMethods.putView, .with { $0.view = view; $0.createOnly = createOnly; $0.renameFrom = renameFrom }, options)
         }
 
         /// Removes a saved view.
@@ -220,18 +363,40 @@ extension CaseClient {
         }
 
         /// Lists the caller's own views and the shared ones. Staff only.
+        ///
+        /// Reads all pages.
         /// - Parameters:
-        ///   - options: The deadline and token of this call.
-        /// - Returns: The caller's own views, then the shared ones, each sorted by name. At most 20 and 30.
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: The caller's own views, then the shared ones, each sorted by name. There are at most 20 and 30.
         public func views(
+            named name: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [SavedView] {
-            try await client.read(DirectoryMethods.listViews, .init(), options).views
+            try await PagedList<SavedView>(client, DirectoryMethods.listViews, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.views }).collect()
+        }
+
+        /// Adds or replaces a widget. It keeps its signing key.
+        /// - Parameters:
+        ///   - widget: The complete widget.
+        ///   - condition: A precondition, such as that the name is free.
+        ///   - renameFrom: The widget's present name. It must exist, and can't get another name, because sites and cases
+        ///     refer to it. Add another widget instead.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ widget: Widget,
+            if condition: DirectoryCondition = .always,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.putWidget, .with { $0.widget = widget; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
         }
 
         /// Removes a widget, which ends the tokens of its visitors for good. Their cases stay.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -240,6 +405,20 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
             try await client.command(DirectoryMethods.removeWidget, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Lists widgets, without their signing keys.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by name.
+        public func widgets(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Widget] {
+            try await PagedList<Widget>(client, DirectoryMethods.listWidgets, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.widgets }).collect()
         }
 
         /// Gives a widget a new signing key, and returns it this once. The former key stops working; chats
@@ -268,9 +447,27 @@ extension CaseClient {
             _ = try await client.command(DirectoryMethods.setLogo, .with { $0.content = content }, options)
         }
 
+        /// Adds or replaces the definition of a custom field.
+        /// - Parameters:
+        ///   - field: The complete custom field.
+        ///   - condition: A precondition, such as that the name is free.
+        ///   - renameFrom: The field's present name. It must exist, and can't get another name, because cases refer to it.
+        ///     Change `display_name` instead.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ field: CustomField,
+            if condition: DirectoryCondition = .always,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(DirectoryMethods.putField, .with { $0.field = field; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
+        }
+
         /// Removes the definition of a custom field. Cases keep their values.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -281,30 +478,62 @@ extension CaseClient {
             try await client.command(DirectoryMethods.removeField, .with { $0.name = name }, options).directoryVersion
         }
 
+        /// Lists the definitions of custom fields.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by position, then by name.
+        public func fields(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [CustomField] {
+            try await PagedList<CustomField>(client, DirectoryMethods.listFields, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.fields }).collect()
+        }
+
         /// Blocks a sender, so that their new cases begin in the trash. For supervisors and admins.
         /// - Parameters:
-        ///   - sender: An email address, a domain such as `example.com`, or a phone number. Required.
+        ///   - sender: The sender.
+        ///   - createOnly: If true, the call fails with the kind `exists` if the name is taken.
+        ///   - renameFrom: A blocked sender whom this one replaces. The new one must not be blocked yet.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
-        public func blockSender(
-            _ sender: String,
+        public func put(
+            _ sender: BlockedSender,
+            createOnly: Bool = false,
+            renaming renameFrom: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(DirectoryMethods.blockSender, .with { $0.sender = sender }, options).directoryVersion
+            try await client.command(DirectoryMethods.putBlockedSender, .with { $0.sender = sender; $0.createOnly = createOnly; $0.renameFrom = renameFrom }, options).directoryVersion
         }
 
         /// Unblocks a sender. Their cases stay in the trash. For supervisors and admins.
         /// - Parameters:
-        ///   - sender: An email address, a domain such as `example.com`, or a phone number. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
-        public func unblockSender(
-            _ sender: String,
+        public func removeBlockedSender(
+            _ name: String,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(DirectoryMethods.unblockSender, .with { $0.sender = sender }, options).directoryVersion
+            try await client.command(DirectoryMethods.removeBlockedSender, .with { $0.name = name }, options).directoryVersion
+        }
+
+        /// Lists the blocked senders. For supervisors and admins.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by name.
+        public func blockedSenders(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [BlockedSender] {
+            try await PagedList<BlockedSender>(client, DirectoryMethods.listBlockedSenders, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.senders }).collect()
         }
 
         /// Returns each agent's case load and the waiting cases. All staff and admins may call this.
@@ -318,7 +547,7 @@ extension CaseClient {
 
         /// Revokes a token and the sessions that were started with it.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -377,6 +606,18 @@ extension CaseClient {
             try await client.write(DirectoryMethods.invite, .with { $0.name = name; $0.language = language; $0.withoutEmail = withoutEmail }, options.slow)
         }
 
+        /// Lists tokens, without secrets.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by ID.
+        public func tokens(
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Token] {
+            try await PagedList<Token>(client, DirectoryMethods.listTokens, .with { $0.pageSize = 500 }, options, items: { $0.tokens }).collect()
+        }
+
         /// Lists changes to the directory and the settings, with their authors. Requires an admin.
         /// - Parameters:
         ///   - pageSize: The most changes on the page, from 1 to 500. The default is 100.
@@ -420,6 +661,166 @@ extension CaseClient {
 }
 
 extension CaseClient {
+    /// The calls of the service `Mailboxes`.
+    public var mailboxes: Mailboxes { Mailboxes(client: self) }
+
+    /// Manages connected mailboxes. Requires the admin role. No response contains
+    /// a password, a token or a client secret.
+    public struct Mailboxes: Sendable {
+        let client: CaseClient
+
+        /// Lists mailboxes.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by address. There are at most 50.
+        public func list(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [Mailbox] {
+            try await PagedList<Mailbox>(client, MailboxesMethods.list, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.mailboxes }).collect()
+        }
+
+        /// Tests a mailbox's credentials, then connects the mailbox or replaces its stored credentials.
+        /// For an OAuth mailbox, the call only returns the provider's sign-in URL.
+        /// - Parameters:
+        ///   - mailbox: The mailbox's settings. Required.
+        ///   - password: The mailbox's password. Required unless the mailbox uses an OAuth provider.
+        ///   - smtpPassword: The password for sending, if it differs from `password`.
+        ///   - createOnly: If true, the call fails with the kind `exists` if the address is connected.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The emails in the inbox, if the mailbox was connected for the first time.
+        @discardableResult
+        public func connect(
+            _ mailbox: Mailbox,
+            password: String,
+            smtpPassword: String = "",
+            createOnly: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> InboxCounts {
+            try await client.write(MailboxesMethods.put, .with { $0.mailbox = mailbox; $0.password = password; $0.smtpPassword = smtpPassword; $0.createOnly = createOnly }, options.slow).inbox
+        }
+
+        /// Tests a mailbox's credentials, then connects the mailbox or replaces its stored credentials.
+        /// For an OAuth mailbox, the call only returns the provider's sign-in URL.
+        /// - Parameters:
+        ///   - mailbox: The mailbox's settings. Required.
+        ///   - redirectUri: The URL to which the OAuth provider redirects the browser after sign-in. Used only with OAuth.
+        ///   - options: The deadline and token of this call.
+        /// - Returns: The address at which the admin signs in; empty once the mailbox is connected.
+        @discardableResult
+        public func authorizationURL(
+            for mailbox: Mailbox,
+            redirect redirectUri: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> String {
+            try await client.write(MailboxesMethods.put, .with { $0.mailbox = mailbox; $0.redirectUri = redirectUri }, options.slow).authorizeURL
+        }
+
+        /// Completes an OAuth sign-in that the caller began with `Put`.
+        /// - Parameters:
+        ///   - code: The authorization code.
+        ///   - state: The OAuth `state` parameter. It is valid for 15 minutes after the `Put` call.
+        ///   - options: The deadline and token of this call.
+        public func authorize(
+            code: String,
+            state: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(MailboxesMethods.authorize, .with { $0.code = code; $0.state = state }, options.slow)
+        }
+
+        /// Chooses which of the emails that were in the inbox at the first connection become cases.
+        /// - Parameters:
+        ///   - imports: See `Mailbox.imports`. Required.
+        ///   - address: The mailbox. Required.
+        ///   - options: The deadline and token of this call.
+        public func importMail(
+            _ imports: String,
+            from address: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(MailboxesMethods.chooseImports, .with { $0.imports = imports; $0.address = address }, options)
+        }
+
+        /// Stops reading a mailbox and deletes its credentials. The mail address stays assigned to its
+        /// queue.
+        /// - Parameters:
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func remove(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(MailboxesMethods.remove, .with { $0.name = name }, options)
+        }
+
+        /// Lists OAuth providers, the predefined ones included.
+        ///
+        /// Reads all pages.
+        /// - Parameters:
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by name.
+        public func providers(
+            named name: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [MailProvider] {
+            try await PagedList<MailProvider>(client, MailboxesMethods.listProviders, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.providers }).collect()
+        }
+
+        /// Adds, changes or renames an OAuth provider. Empty fields keep their values.
+        /// - Parameters:
+        ///   - provider: The provider's settings. Required.
+        ///   - clientSecret: The application's secret.
+        ///   - createOnly: If true, the call fails with the kind `exists` if the name is taken.
+        ///   - renameFrom: The provider's present name, to rename it. It must exist, and the new name must be free. Its
+        ///     mailboxes follow.
+        ///   - options: The deadline and token of this call.
+        public func put(
+            _ provider: MailProvider,
+            clientSecret: String = "",
+            createOnly: Bool = false,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.write(MailboxesMethods.putProvider, .with { $0.provider = provider; $0.clientSecret = clientSecret; $0.createOnly = createOnly; $0.renameFrom = renameFrom }, options)
+        }
+
+        /// Removes an OAuth provider that no mailbox uses. A predefined one loses its client ID and
+        /// secret.
+        /// - Parameters:
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The idempotency key, deadline and token of this call.
+        public func removeProvider(
+            _ name: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) {
+            _ = try await client.command(MailboxesMethods.removeProvider, .with { $0.name = name }, options)
+        }
+
+        /// Sends a test mail and returns the steps completed so far. Repeat the call on the same node
+        /// until `done` is true.
+        /// - Parameters:
+        ///   - address: The mailbox. Required.
+        ///   - replyTo: The address to use as the customer of the resulting case. An agent's reply is sent there.
+        ///     Required.
+        ///   - key: Identifies this test. A call with a new key sends a new mail. Required.
+        ///   - options: The deadline and token of this call.
+        public func test(
+            _ address: String,
+            replyTo: String,
+            key: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> TestMailboxResponse {
+            try await client.read(MailboxesMethods.test, .with { $0.address = address; $0.replyTo = replyTo; $0.key = key }, options)
+        }
+    }
+}
+
+extension CaseClient {
     /// The calls of the service `Triggers`.
     public var triggers: Triggers { Triggers(client: self) }
 
@@ -427,18 +828,40 @@ extension CaseClient {
     public struct Triggers: Sendable {
         let client: CaseClient
 
-        /// Lists all triggers in their order.
+        /// Lists triggers in their order.
+        ///
+        /// Reads all pages.
         /// - Parameters:
-        ///   - options: The deadline and token of this call.
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: In the order in which they run.
         public func list(
+            named name: String = "",
             options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> ListTriggersResponse {
-            try await client.read(TriggersMethods.list, .init(), options)
+        ) async throws(CaseClientError) -> [Trigger] {
+            try await PagedList<Trigger>(client, TriggersMethods.list, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.triggers }).collect()
+        }
+
+        /// Adds, replaces, renames or moves a trigger. There can be 200.
+        /// - Parameters:
+        ///   - trigger: The complete trigger.
+        ///   - condition: A precondition, such as that the name is free.
+        ///   - renameFrom: The trigger's present name, to rename it. It must exist, and the new name must be free.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ trigger: Trigger,
+            if condition: DirectoryCondition = .always,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(TriggersMethods.put, .with { $0.trigger = trigger; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options).directoryVersion
         }
 
         /// Removes a trigger. `Directory.Restore` brings it back.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -607,19 +1030,42 @@ extension CaseClient {
     public struct Webhooks: Sendable {
         let client: CaseClient
 
-        /// Lists all webhooks, sorted by name.
+        /// Lists webhooks.
+        ///
+        /// Reads all pages.
         /// - Parameters:
-        ///   - options: The deadline and token of this call.
-        /// - Returns: The webhooks.
+        ///   - name: Lists only the item with exactly this name: a mailbox's is its address, and a token's its ID.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: Sorted by name.
         public func list(
+            named name: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [Webhook] {
-            try await client.read(WebhooksMethods.list, .init(), options).webhooks
+            try await PagedList<Webhook>(client, WebhooksMethods.list, .with { $0.name = name; $0.pageSize = 500 }, options, items: { $0.webhooks }).collect()
+        }
+
+        /// Adds, replaces or renames a webhook. A new one gets a secret, and the changes from now on.
+        /// There can be 20.
+        /// - Parameters:
+        ///   - webhook: The complete webhook.
+        ///   - condition: A precondition, such as that the name is free.
+        ///   - renameFrom: The webhook's present name, to rename it. It must exist, and the new name must be free. It
+        ///     keeps its secret and its waiting events.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: The directory's version after the change.
+        @discardableResult
+        public func put(
+            _ webhook: Webhook,
+            if condition: DirectoryCondition = .always,
+            renaming renameFrom: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> UInt64 {
+            try await client.command(WebhooksMethods.put, .with { $0.webhook = webhook; $0.renameFrom = renameFrom; ($0.createOnly, $0.directoryVersion) = condition.fields }, options.slow).directoryVersion
         }
 
         /// Removes a webhook. Events that wait are never sent.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The directory's version after the change.
         @discardableResult
@@ -745,6 +1191,21 @@ extension CaseClient {
             try await client.read(CasesMethods.list, request, options)
         }
 
+        /// Lists the cases that the caller may see. The read is linearizable per shard, but is not a
+        /// cluster-wide snapshot.
+        ///
+        /// The sequence reads one page after the other, as it is iterated.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: At most page_size cases.
+        public func all(
+            _ request: ListRequest = .init(),
+            options: CaseCallOptions = CaseCallOptions()
+        ) -> PagedList<Case> {
+            PagedList<Case>(client, CasesMethods.list, request, options, items: { $0.cases })
+        }
+
         /// Searches the titles, messages, notes and details of the cases that the caller may read. Staff
         /// only. A word can be found about a second after it was written.
         /// - Parameters:
@@ -821,6 +1282,25 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> HistoryResponse {
             try await client.read(CasesMethods.history, .with { $0.caseID = caseID; $0.afterEntry = afterEntry; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.wholeTexts = wholeTexts }, options)
+        }
+
+        /// Reads a page of a case's history.
+        ///
+        /// The sequence reads one page after the other, as it is iterated.
+        /// - Parameters:
+        ///   - caseID: The case's ID or number. Required.
+        ///   - afterEntry: Leaves out the entries up to this number.
+        ///   - wholeTexts: If true, returns the full text of mails. Otherwise quoted text is omitted, and each message
+        ///     reports the number of omitted lines.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: The entries, sorted by number.
+        public func entries(
+            of caseID: CaseID,
+            after afterEntry: UInt64 = 0,
+            wholeTexts: Bool = false,
+            options: CaseCallOptions = CaseCallOptions()
+        ) -> PagedList<CaseEntry> {
+            PagedList<CaseEntry>(client, CasesMethods.history, .with { $0.caseID = caseID; $0.afterEntry = afterEntry; $0.wholeTexts = wholeTexts; $0.pageSize = 500 }, options, items: { $0.entries })
         }
 
         /// Reports that the caller is viewing a case. Returns the other staff who viewed it in the last
@@ -983,112 +1463,6 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> EmailPreview {
             try await client.read(CasesMethods.previewEmail, request, options)
-        }
-    }
-}
-
-extension CaseClient {
-    /// The calls of the service `Mailboxes`.
-    public var mailboxes: Mailboxes { Mailboxes(client: self) }
-
-    /// Manages connected mailboxes. Requires the admin role. No response contains
-    /// a password, a token or a client secret.
-    public struct Mailboxes: Sendable {
-        let client: CaseClient
-
-        /// Lists mailboxes and OAuth providers.
-        /// - Parameters:
-        ///   - options: The deadline and token of this call.
-        public func list(
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> ListMailboxesResponse {
-            try await client.read(MailboxesMethods.list, .init(), options)
-        }
-
-        /// Tests a mailbox's credentials, then connects the mailbox or replaces its stored credentials.
-        /// For an OAuth mailbox, the call only returns the provider's sign-in URL.
-        /// - Parameters:
-        ///   - mailbox: The mailbox's settings. Required.
-        ///   - password: The mailbox's password. Required unless the mailbox uses an OAuth provider.
-        ///   - smtpPassword: The password for sending, if it differs from `password`.
-        ///   - options: The deadline and token of this call.
-        /// - Returns: The emails in the inbox, if the mailbox was connected for the first time.
-        @discardableResult
-        public func connect(
-            _ mailbox: Mailbox,
-            password: String,
-            smtpPassword: String = "",
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> InboxCounts {
-            try await client.write(MailboxesMethods.put, .with { $0.mailbox = mailbox; $0.password = password; $0.smtpPassword = smtpPassword }, options.slow).inbox
-        }
-
-        /// Completes an OAuth sign-in that the caller began with `Put`.
-        /// - Parameters:
-        ///   - code: The authorization code.
-        ///   - state: The OAuth `state` parameter. It is valid for 15 minutes after the `Put` call.
-        ///   - options: The deadline and token of this call.
-        public func authorize(
-            code: String,
-            state: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) {
-            _ = try await client.write(MailboxesMethods.authorize, .with { $0.code = code; $0.state = state }, options.slow)
-        }
-
-        /// Chooses which of the emails that were in the inbox at the first connection become cases.
-        /// - Parameters:
-        ///   - imports: See `Mailbox.imports`. Required.
-        ///   - address: The mailbox. Required.
-        ///   - options: The deadline and token of this call.
-        public func importMail(
-            _ imports: String,
-            from address: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) {
-            _ = try await client.write(MailboxesMethods.chooseImports, .with { $0.imports = imports; $0.address = address }, options)
-        }
-
-        /// Stops reading a mailbox and deletes its credentials. The mail address stays assigned to its
-        /// queue.
-        /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
-        ///   - options: The idempotency key, deadline and token of this call.
-        public func remove(
-            _ name: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) {
-            _ = try await client.command(MailboxesMethods.remove, .with { $0.name = name }, options)
-        }
-
-        /// Adds or changes an OAuth provider. Empty fields keep their values.
-        /// - Parameters:
-        ///   - provider: The provider's settings. Required.
-        ///   - clientSecret: The application's secret.
-        ///   - options: The deadline and token of this call.
-        public func put(
-            _ provider: MailProvider,
-            clientSecret: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) {
-            _ = try await client.write(MailboxesMethods.putProvider, .with { $0.provider = provider; $0.clientSecret = clientSecret }, options)
-        }
-
-        /// Sends a test mail and returns the steps completed so far. Repeat the call on the same node
-        /// until `done` is true.
-        /// - Parameters:
-        ///   - address: The mailbox. Required.
-        ///   - replyTo: The address to use as the customer of the resulting case. An agent's reply is sent there.
-        ///     Required.
-        ///   - key: Identifies this test. A call with a new key sends a new mail. Required.
-        ///   - options: The deadline and token of this call.
-        public func test(
-            _ address: String,
-            replyTo: String,
-            key: String,
-            options: CaseCallOptions = CaseCallOptions()
-        ) async throws(CaseClientError) -> TestMailboxResponse {
-            try await client.read(MailboxesMethods.test, .with { $0.address = address; $0.replyTo = replyTo; $0.key = key }, options)
         }
     }
 }
@@ -1626,17 +2000,19 @@ extension CaseClient {
             try await client.read(KnowledgeMethods.get, .with { $0.name = name; $0.version = version }, options)
         }
 
-        /// Lists all articles, without their texts and example questions.
+        /// Lists articles, without their texts and example questions.
+        ///
+        /// Reads all pages.
         /// - Parameters:
         ///   - words: Lists only the articles that have all these words, or parts of words, in their name, title, text
         ///     or example questions. Letter case and accents are ignored. Only the first 8 words count.
-        ///   - options: The deadline and token of this call.
+        ///   - options: The deadline and token of each call.
         /// - Returns: Sorted by name.
         public func list(
             words: String = "",
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> [Article] {
-            try await client.read(KnowledgeMethods.list, .with { $0.words = words }, options).articles
+            try await PagedList<Article>(client, KnowledgeMethods.list, .with { $0.words = words; $0.pageSize = 500 }, options, items: { $0.articles }).collect()
         }
 
         /// Lists the versions of an article that can be read, without their texts and example questions.
@@ -1656,17 +2032,17 @@ extension CaseClient {
 
         /// Adds or replaces an article. If nothing differs, the article keeps its version.
         /// - Parameters:
-        ///   - article: The complete article. Required.
-        ///   - onlyNew: If true, the call fails with the kind `exists` if an article has that name.
+        ///   - article: The complete article.
+        ///   - createOnly: If true, the call fails with the kind `exists` if the name is taken.
         ///   - options: The idempotency key, deadline and token of this call.
         /// - Returns: The article's version after the change.
         @discardableResult
         public func put(
             _ article: Article,
-            onlyNew: Bool = false,
+            createOnly: Bool = false,
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> UInt64 {
-            try await client.command(KnowledgeMethods.put, .with { $0.article = article; $0.onlyNew = onlyNew }, options).version
+            try await client.command(KnowledgeMethods.put, .with { $0.article = article; $0.createOnly = createOnly }, options).version
         }
 
         /// Adds an example question to an article, unless the article has it already.
@@ -1686,7 +2062,7 @@ extension CaseClient {
 
         /// Permanently removes an article with all its versions. Requires a supervisor or an admin.
         /// - Parameters:
-        ///   - name: A principal's, team's or queue's name, or a token's id. Required.
+        ///   - name: The item's name: a mailbox's is its address, and a token's its ID.
         ///   - options: The idempotency key, deadline and token of this call.
         public func remove(
             _ name: String,

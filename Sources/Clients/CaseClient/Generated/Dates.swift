@@ -330,6 +330,14 @@ extension Token {
     }
 }
 
+extension Mailbox {
+    /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
+    public var connectedAt: Date? {
+        get { Date?(milliseconds: connectedAtMs) }
+        set { connectedAtMs = newValue.milliseconds }
+    }
+}
+
 extension TriggerMatch {
     /// The time at which the case was created.
     public var createdAt: Date {
@@ -473,14 +481,6 @@ extension WatchEvent {
     public var at: Date? {
         get { Date?(milliseconds: atMs) }
         set { atMs = newValue.milliseconds }
-    }
-}
-
-extension Mailbox {
-    /// The time at which the mailbox was first connected, in milliseconds since 1970. Output only.
-    public var connectedAt: Date? {
-        get { Date?(milliseconds: connectedAtMs) }
-        set { connectedAtMs = newValue.milliseconds }
     }
 }
 

@@ -128,7 +128,7 @@ extension DeskRoutes {
                     idempotencyKey: "\(key)-\(number)",
                     token: session.token
                 )
-                try await client.knowledge.put(article, onlyNew: true, options: options)
+                try await client.knowledge.put(article, createOnly: true, options: options)
                 return .redirect(to: "\(ArticleFrame.path(article.name))?done=saved")
             } catch {
                 guard Self.isForms(error) else { throw error }

@@ -202,7 +202,7 @@ struct Desk: Sendable {
             otherTeamsCaseCount: page.otherTeamsCaseCount,
             readers: page.viewers,
             replies: page.replies.replies,
-            fields: page.fields.byPosition,
+            fields: page.fields,
             aids: page.aids ?? WritingAids()
         )
     }

@@ -67,7 +67,7 @@ struct SettingsCalls: SettingsContent {
 
     /// In the order in which they run.
     func triggers() async throws -> [Trigger] {
-        try await client.triggers.list(options: options).triggers
+        try await client.triggers.list(options: options)
     }
 
     func widgets() async throws -> [Widget] { try await directory.widgets(options: options) }

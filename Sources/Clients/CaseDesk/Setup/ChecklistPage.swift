@@ -12,7 +12,8 @@ struct ChecklistPage {
 
     /// The settings as the section People reads them, with this page as the way back.
     let data: PeoplePages
-    let mailboxes: ListMailboxesResponse
+    let mailboxes: [Mailbox]
+    let providers: [MailProvider]
     let hasSamples: Bool
 
     private var session: Session { data.session }
@@ -60,7 +61,7 @@ struct ChecklistPage {
         }
         switch step {
         case .mailbox:
-            let kinds = mailboxes.providers.map { MailboxForm.Kind.provider($0) } + [.password]
+            let kinds = providers.map { MailboxForm.Kind.provider($0) } + [.password]
             let path = SettingsSection.mailboxes.path
             let links = kinds.map { kind -> HTML in
                 #"<a class="button" href="\#(data.url(path, ["connect": kind.id]))">\#(kind.title(t))</a>"#
@@ -136,7 +137,7 @@ struct ChecklistPage {
         let settings = data.settings
         switch step {
         case .mailbox:
-            let addresses = mailboxes.mailboxes.map(\.address).joined(separator: ", ")
+            let addresses = mailboxes.map(\.address).joined(separator: ", ")
             let arrival = t("Write to it, and your email appears under Unassigned.")
             return addresses.isEmpty
                 ? box(.mail, "\(t("Email is sent through your mail relay."))", .email)

@@ -17,6 +17,7 @@ extension DeskRoutes {
             let page = ChecklistPage(
                 data: try await PeoplePages.load(calls),
                 mailboxes: try await client.mailboxes.list(options: calls.options),
+                providers: try await client.mailboxes.providers(options: calls.options),
                 hasSamples: !samples.isEmpty
             )
             return html(page.html)

@@ -26,8 +26,8 @@ extension DeskRoutes {
                 if form.form.isValid {
                     try await client.directory.put(
                         view,
-                        onlyNew: old == nil,
-                        replacing: old?.name ?? "",
+                        createOnly: old == nil,
+                        renaming: old?.name ?? "",
                         options: CaseCallOptions(
                             idempotencyKey: values["key"],
                             token: session.token

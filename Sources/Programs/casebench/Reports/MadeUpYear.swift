@@ -25,8 +25,8 @@ struct MadeUpYear {
         (self.shard, self.cases, self.now) = (shard, cases, now)
         random = SeededGenerator(seed: UInt64(shard.rawValue) + 1)
         let service = QueueService(levels: [
-            ServiceLevel(.firstAnswer, within: .seconds(8 * 3_600)),
-            ServiceLevel(.solution, within: .days(3)),
+            ServiceLevel(.firstResponse, within: .seconds(8 * 3_600)),
+            ServiceLevel(.resolution, within: .days(3)),
         ])
         let queues = (0..<Self.queueCount).map { (QueueID(Self.queue($0)), service) }
         facts = ShardFacts(service: Dictionary(uniqueKeysWithValues: queues))

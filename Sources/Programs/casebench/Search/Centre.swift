@@ -33,7 +33,7 @@ struct Centre: Sendable {
             try await client.directory.put(
                 Queue.with {
                     ($0.name, $0.team) = (Self.queue(number), teams[number % teams.count])
-                    if number % 2 == 0 { $0.serviceLevels = ["first-answer 8h", "solution 80h"] }
+                    if number % 2 == 0 { $0[.sla] = "first_response 8h, resolution 80h" }
                     // No timer may change the cases while they are measured.
                     $0.absentTime = "90d"
                 }

@@ -10,7 +10,7 @@ struct SettingsCommand: AsyncParsableCommand {
             EXAMPLES
               casectl settings list
               casectl settings set reopen-window 7d
-              casectl settings set sla "first-answer 4h, solution 40h"
+              casectl settings set sla "first_response 4h, resolution 40h"
             """,
         subcommands: [List.self, Set.self]
     )

@@ -19,7 +19,7 @@ struct AgentCommand: AsyncParsableCommand {
             """,
         subcommands: AgentOptions.commands + [
             InviteCommand.self, PresenceCommand.self, NotificationsCommand.self,
-            PreferencesCommand.self, Relieve.self, RestoreEntry<Self>.self,
+            PreferencesCommand.self, Relieve.self, RestoreEntry<Principal>.self,
         ]
     )
 
@@ -136,7 +136,7 @@ private struct AgentOptions: EntryOptions {
 
     func complete(_ entry: inout Principal, _ client: CaseClient) async throws {
         guard team.isEmpty, entry.role == .agent || entry.role == .supervisor,
-            let sole = try await client.directory.soleTeam()
+            let sole = try await Team.sole(on: client)
         else { return }
         entry.teams = [sole]
     }
@@ -144,7 +144,7 @@ private struct AgentOptions: EntryOptions {
     static func new(_ name: String) -> Principal { .with { ($0.name, $0.role) = (name, .agent) } }
 
     static func find(_ name: String, _ client: CaseClient) async throws -> Principal? {
-        try await client.directory.principal(named: name).flatMap {
+        try await Principal.named(name, on: client).flatMap {
             $0.role == .requester ? nil : $0
         }
     }

@@ -90,21 +90,8 @@ extension DirectoryChange {
     }
 }
 
-/// A kind of directory entry that can be restored after removal.
-protocol RestorableEntry {
-    /// The protocol's name for this kind of entry.
-    static var subject: String { get }
-}
-
-extension TeamCommand: RestorableEntry { static let subject = "team" }
-extension QueueCommand: RestorableEntry { static let subject = "queue" }
-extension SavedReplyCommand: RestorableEntry { static let subject = "reply" }
-extension TriggerCommand: RestorableEntry { static let subject = "trigger" }
-extension FieldCommand: RestorableEntry { static let subject = "field" }
-extension AgentCommand: RestorableEntry { static let subject = "principal" }
-
-/// Implements `restore` for teams, queues, saved replies, custom fields and staff.
-struct RestoreEntry<Entry: RestorableEntry>: AsyncParsableCommand {
+/// Implements `restore` for one kind of directory entry.
+struct RestoreEntry<Entry: DirectoryResource>: AsyncParsableCommand {
     static var configuration: CommandConfiguration {
         CommandConfiguration(
             commandName: "restore",

@@ -29,12 +29,11 @@ extension Session {
     /// Updates a directory entry: reads it, applies `edit`, and writes it back if the directory has
     /// not changed meanwhile. Prints each field that changed. `blanks` has the words for fields
     /// whose empty value means more than "none".
-    func change<Entry: JSONConvertible & Equatable & Sendable>(
+    func change<Entry: JSONConvertible & DirectoryResource>(
         _ name: String,
         blanks: [String: String] = [:],
         read: () async throws -> Entry?,
-        edit: (inout Entry) -> Void,
-        put: (Entry, DirectoryCondition) async throws -> UInt64
+        edit: (inout Entry) -> Void
     ) async throws {
         for attempt in 1... {
             let version = try await client.directory.directoryVersion()
@@ -44,9 +43,18 @@ extension Session {
             var after = before
             edit(&after)
             do {
-                let now =
-                    after == before ? version : try await put(after, .directoryVersion(version))
-                let changes = zip(before.json.members, after.json.members).filter { $0 != $1 }
+                var now = version
+                if after != before {
+                    now = try await after.put(
+                        if: .directoryVersion(version),
+                        renaming: after.name == before.name ? "" : before.name,
+                        on: client,
+                        options: call
+                    )
+                }
+                let changes = zip(printed(before).members, printed(after).members).filter {
+                    $0 != $1
+                }
                 return try show(changes, of: name, blanks: blanks, directoryVersion: now)
             } catch let error as CaseClientError
                 where error.kind == .directoryChanged && attempt < Self.changesMax
@@ -78,6 +86,14 @@ extension Session {
         )
     }
 
+    /// An entry's fields. People get a queue's SLA in the words of `--sla-target`.
+    private func printed(_ entry: some JSONConvertible) -> JSONValue {
+        guard format == .table, let queue = entry as? Queue else { return entry.json }
+        let sla = JSONValue.Member(QueueRule.sla.field, .string(queue[.sla]))
+        let members = queue.json.members.filter { $0.name != "no_sla" }
+        return .object(members.map { $0.name == sla.name ? sla : $0 })
+    }
+
     /// Prints the result of a directory change.
     func show(directoryVersion version: UInt64, _ text: String) throws {
         try show(
@@ -95,7 +111,7 @@ extension Session {
         columns: [String],
         blanks: [String: String] = [:]
     ) throws {
-        try format.show(list.map(\.json), columns: columns, blanks: blanks)
+        try format.show(list.map { printed($0) }, columns: columns, blanks: blanks)
     }
 }
 

@@ -4,7 +4,7 @@ import CaseClient
 /// The options that the `add` and `set` commands share for one kind of directory entry. An omitted
 /// option leaves its field unchanged.
 protocol EntryOptions: ParsableArguments {
-    associatedtype Entry: JSONConvertible, Equatable, Sendable
+    associatedtype Entry: JSONConvertible, DirectoryResource
 
     /// The name of this kind of entry in help texts and messages, such as "a queue".
     static var noun: String { get }
@@ -13,12 +13,6 @@ protocol EntryOptions: ParsableArguments {
 
     static func new(_ name: String) -> Entry
     static func find(_ name: String, _ client: CaseClient) async throws -> Entry?
-    static func put(
-        _ entry: Entry,
-        if condition: DirectoryCondition,
-        _ session: Session
-    ) async throws -> UInt64
-    static func remove(_ name: String, _ session: Session) async throws -> UInt64
     static func list(_ session: Session) async throws
     /// The words for fields whose empty value means more than "none", by their JSON keys.
     static func blanks(_ client: CaseClient) async throws -> [String: String]
@@ -29,25 +23,17 @@ protocol EntryOptions: ParsableArguments {
 }
 
 extension EntryOptions {
+    static func new(_ name: String) -> Entry { .with { $0.name = name } }
+
+    static func find(_ name: String, _ client: CaseClient) async throws -> Entry? {
+        try await Entry.named(name, on: client)
+    }
+
     func complete(_ entry: inout Entry, _ client: CaseClient) async throws {}
     static func blanks(_ client: CaseClient) async throws -> [String: String] { [:] }
 
     static var commands: [any ParsableCommand.Type] {
         [AddEntry<Self>.self, SetEntry<Self>.self, ListEntries<Self>.self, RemoveEntry<Self>.self]
-    }
-}
-
-extension EntryOptions where Entry == Principal {
-    static func put(
-        _ entry: Entry,
-        if condition: DirectoryCondition,
-        _ session: Session
-    ) async throws -> UInt64 {
-        try await session.client.directory.put(entry, if: condition, options: session.call)
-    }
-
-    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.directory.removePrincipal(name, options: session.call)
     }
 }
 
@@ -66,7 +52,12 @@ private struct AddEntry<Options: EntryOptions>: AsyncParsableCommand {
             var entry = Options.new(name)
             options.apply(to: &entry)
             try await options.complete(&entry, session.client)
-            return try await Options.put(entry, if: .isNew, session)
+            return try await entry.put(
+                if: .isNew,
+                renaming: "",
+                on: session.client,
+                options: session.call
+            )
         }
     }
 }
@@ -82,6 +73,12 @@ private struct SetEntry<Options: EntryOptions>: SessionCommand {
 
     @Argument(help: "The name.") var name: String
     @OptionGroup var options: Options
+
+    @Option(
+        help: .init("A new name. A name that cases refer to can't be changed.", valueName: "name")
+    )
+    var rename: String?
+
     @OptionGroup var global: GlobalOptions
 
     func run(_ session: Session) async throws {
@@ -89,8 +86,10 @@ private struct SetEntry<Options: EntryOptions>: SessionCommand {
             name,
             blanks: try await Options.blanks(session.client),
             read: { try await Options.find(name, session.client) },
-            edit: options.apply,
-            put: { try await Options.put($0, if: $1, session) }
+            edit: { entry in
+                options.apply(to: &entry)
+                if let rename { entry.name = rename }
+            }
         )
     }
 }
@@ -113,6 +112,8 @@ private struct RemoveEntry<Options: EntryOptions>: AsyncParsableCommand {
     @OptionGroup var target: NameOptions
 
     func run() async throws {
-        try await target.change("is removed") { try await Options.remove($1, $0) }
+        try await target.change("is removed") { session, name in
+            try await Options.Entry.remove(name, on: session.client, options: session.call)
+        }
     }
 }

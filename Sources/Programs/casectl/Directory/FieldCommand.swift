@@ -16,7 +16,7 @@ struct FieldCommand: AsyncParsableCommand {
               casectl case update ID --field plan=Pro
               casectl search plan:Pro
             """,
-        subcommands: FieldOptions.commands + [RestoreEntry<Self>.self]
+        subcommands: FieldOptions.commands + [RestoreEntry<CustomField>.self]
     )
 }
 
@@ -46,28 +46,10 @@ private struct FieldOptions: EntryOptions {
         if let position { entry.position = position }
     }
 
-    static func new(_ name: String) -> CustomField { .with { $0.name = name } }
-
-    static func find(_ name: String, _ client: CaseClient) async throws -> CustomField? {
-        try await client.directory.fields().first { $0.name == name }
-    }
-
     static func list(_ session: Session) async throws {
         try session.show(
             try await session.client.directory.fields(),
             columns: ["name", "display_name", "kind", "position", "choices"]
         )
-    }
-
-    static func put(
-        _ entry: CustomField,
-        if condition: DirectoryCondition,
-        _ session: Session
-    ) async throws -> UInt64 {
-        try await session.client.directory.put(entry, if: condition, options: session.call)
-    }
-
-    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.directory.removeField(name, options: session.call)
     }
 }

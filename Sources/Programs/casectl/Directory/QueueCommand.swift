@@ -11,12 +11,12 @@ struct QueueCommand: AsyncParsableCommand {
 
             EXAMPLES
               casectl queue add billing --address billing@example.com
-              casectl queue set billing --service-level "first-answer 4h"
+              casectl queue set billing --sla-target "first_response 4h"
               casectl queue set billing --hours "mon-fri 08:00-17:00" --holiday 2026-12-25
-              casectl queue set billing --service-level none --as-company hours
+              casectl queue set billing --sla-target none --as-company hours
             """,
         subcommands: QueueOptions.commands + [
-            RestoreEntry<Self>.self
+            RestoreEntry<Queue>.self
         ]
     )
 }
@@ -45,7 +45,7 @@ private struct QueueOptions: EntryOptions {
     @Option(help: "An email address, number or widget whose contacts wait here. Repeatable.")
     var address: [String] = []
 
-    @Flag(inversion: .prefixedNo, help: "A reply leaves the case open instead of pending.")
+    @Flag(inversion: .prefixedNo, help: "A reply keeps the case open, instead of pending.")
     var keepOpen: Bool?
 
     @Flag(inversion: .prefixedNo, help: "Acknowledge each email that opens a case.")
@@ -95,11 +95,11 @@ private struct QueueOptions: EntryOptions {
 
     @Option(
         help: """
-            An SLA target, in opening hours: "first-answer 4h", "next-answer 8h", \
-            "solution 40h", or for one priority "urgent first-answer 30m". Repeatable. Or none.
+            An SLA target, in business hours: "first_response 4h", "next_response 8h", \
+            "resolution 40h", or for one priority "urgent first_response 30m". Repeatable. Or none.
             """
     )
-    var serviceLevel: [String] = []
+    var slaTarget: [String] = []
 
     @Option(
         help: """
@@ -155,6 +155,17 @@ private struct QueueOptions: EntryOptions {
     @Option(help: "The name that people see.")
     var displayName: String?
 
+    func validate() throws {
+        guard slaTarget.given != ["none"],
+            let wrong = slaTarget.given.first(where: {
+                $0.contains(",") || SLATarget(text: $0) == nil
+            })
+        else { return }
+        throw ValidationError(
+            "'\(wrong)' is no SLA target: give first_response, next_response or resolution, and a time"
+        )
+    }
+
     func apply(to entry: inout Queue) {
         for choice in asCompany { entry[choice.rule] = "" }
         if let team { entry.team = team }
@@ -169,7 +180,7 @@ private struct QueueOptions: EntryOptions {
         if let aiAgent { entry.aiAgent = aiAgent }
         if let aiFirst { entry.aiFirst = aiFirst }
         if let aiSendsUnseen { entry.aiSendsUnseen = aiSendsUnseen }
-        if !serviceLevel.isEmpty { entry.serviceLevels = serviceLevel.given }
+        if !slaTarget.isEmpty { entry[.sla] = slaTarget.given.joined(separator: ", ") }
         if let hours { entry.hours = hours }
         if !holiday.isEmpty { entry.holidays = holiday.given }
         if let zone { entry.zone = zone }
@@ -183,13 +194,7 @@ private struct QueueOptions: EntryOptions {
     }
 
     func complete(_ entry: inout Queue, _ client: CaseClient) async throws {
-        if team == nil, let sole = try await client.directory.soleTeam() { entry.team = sole }
-    }
-
-    static func new(_ name: String) -> Queue { .with { $0.name = name } }
-
-    static func find(_ name: String, _ client: CaseClient) async throws -> Queue? {
-        try await client.directory.queues().first { $0.name == name }
+        if team == nil, let sole = try await Team.sole(on: client) { entry.team = sole }
     }
 
     static func blanks(_ client: CaseClient) async throws -> [String: String] {
@@ -204,7 +209,7 @@ private struct QueueOptions: EntryOptions {
 
     static func list(_ session: Session) async throws {
         let columns = [
-            "name", "team", "addresses", "service_levels", "hours", "acknowledges", "display_name",
+            "name", "team", "addresses", "sla_targets", "hours", "acknowledges", "display_name",
         ]
         let blanks = QueueRule.allCases.map { ($0.field, "as the company") }
         try session.show(
@@ -213,16 +218,17 @@ private struct QueueOptions: EntryOptions {
             blanks: Dictionary(uniqueKeysWithValues: blanks)
         )
     }
+}
 
-    static func put(
-        _ entry: Queue,
-        if condition: DirectoryCondition,
-        _ session: Session
-    ) async throws -> UInt64 {
-        try await session.client.directory.put(entry, if: condition, options: session.call)
-    }
-
-    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.directory.removeQueue(name, options: session.call)
+extension Team {
+    /// Returns the team of the queues, or nil if they belong to several teams. The built-in queue
+    /// counts only while it is in use.
+    static func sole(on client: CaseClient) async throws -> String? {
+        let setting = try await client.cluster.settings().first { $0.name == "default-queue" }
+        let inUse = try await client.directory.queues().filter {
+            $0.name != setting?.defaultValue || $0.name == setting?.value || !$0.addresses.isEmpty
+        }
+        let teams = Set(inUse.map(\.team))
+        return teams.count == 1 ? teams.first : nil
     }
 }

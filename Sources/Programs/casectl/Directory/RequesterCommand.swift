@@ -42,7 +42,7 @@ private struct RequesterOptions: EntryOptions {
     }
 
     static func find(_ name: String, _ client: CaseClient) async throws -> Principal? {
-        try await client.directory.principal(named: name).flatMap {
+        try await Principal.named(name, on: client).flatMap {
             $0.role == .requester ? $0 : nil
         }
     }

@@ -16,7 +16,7 @@ struct SavedReplyCommand: AsyncParsableCommand {
               casectl saved-reply set "To billing" --priority high --queue billing
               casectl case macro ID Refunded
             """,
-        subcommands: [Set.self, List.self, Remove.self, RestoreEntry<Self>.self]
+        subcommands: [Set.self, List.self, Remove.self, RestoreEntry<SavedReply>.self]
     )
 
     struct Set: AsyncParsableCommand, TextCommand {
@@ -48,17 +48,27 @@ struct SavedReplyCommand: AsyncParsableCommand {
         @Option(help: "Set the case to pending or resolved. Not with --queue.")
         var status: String?
 
+        @Option(help: .init("A new name. Triggers that send the reply follow.", valueName: "name"))
+        var rename: String?
+
         func run() async throws {
             let given = text.isGiven ? try text.read() : nil
-            try await target.change("is a saved reply") { session, name in
-                let known = try await session.client.directory.replies().first { $0.name == name }
-                var reply = known ?? .with { $0.name = name }
+            try await target.change(rename.map { "is now \($0)" } ?? "is a saved reply") {
+                session,
+                name in
+                let known = try await SavedReply.named(name, on: session.client)
+                var reply = known ?? SavedReply()
+                reply.name = rename ?? name
                 reply.text = given ?? reply.text
                 try change(&reply.steps)
-                guard !reply.text.isEmpty || !reply.steps.isEmpty else {
+                guard !reply.text.isEmpty || !reply.steps.isEmpty || rename != nil else {
                     throw ValidationError("give a text or a step, or use saved-reply remove")
                 }
-                return try await session.client.directory.put(reply, options: session.call)
+                return try await session.client.directory.put(
+                    reply,
+                    renaming: rename == nil ? "" : name,
+                    options: session.call
+                )
             }
         }
 
@@ -103,8 +113,7 @@ struct SavedReplyCommand: AsyncParsableCommand {
 
         func run() async throws {
             try await target.change("is removed") { session, name in
-                let none = SavedReply.with { $0.name = name }
-                return try await session.client.directory.put(none, options: session.call)
+                try await session.client.directory.removeSavedReply(name, options: session.call)
             }
         }
     }

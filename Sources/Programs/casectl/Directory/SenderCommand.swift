@@ -45,7 +45,7 @@ private struct BlockSender: AsyncParsableCommand {
 
     func run() async throws {
         try await target.change("is blocked") { session, name in
-            try await session.client.directory.blockSender(name, options: session.call)
+            try await session.client.directory.put(BlockedSender(name: name), options: session.call)
         }
     }
 }
@@ -60,7 +60,7 @@ private struct UnblockSender: AsyncParsableCommand {
 
     func run() async throws {
         try await target.change("is unblocked") { session, name in
-            try await session.client.directory.unblockSender(name, options: session.call)
+            try await session.client.directory.removeBlockedSender(name, options: session.call)
         }
     }
 }

@@ -6,7 +6,7 @@ struct TeamCommand: AsyncParsableCommand {
         commandName: "team",
         abstract: "Teams in the directory.",
         subcommands: TeamOptions.commands + [
-            RestoreEntry<Self>.self
+            RestoreEntry<Team>.self
         ]
     )
 
@@ -23,28 +23,10 @@ private struct TeamOptions: EntryOptions {
         if let displayName { entry.displayName = displayName }
     }
 
-    static func new(_ name: String) -> Team { .with { $0.name = name } }
-
-    static func find(_ name: String, _ client: CaseClient) async throws -> Team? {
-        try await client.directory.teams().first { $0.name == name }
-    }
-
     static func list(_ session: Session) async throws {
         try session.show(
             try await session.client.directory.teams(),
             columns: ["name", "display_name"]
         )
-    }
-
-    static func put(
-        _ entry: Team,
-        if condition: DirectoryCondition,
-        _ session: Session
-    ) async throws -> UInt64 {
-        try await session.client.directory.put(entry, if: condition, options: session.call)
-    }
-
-    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.directory.removeTeam(name, options: session.call)
     }
 }

@@ -18,7 +18,7 @@ struct TriggerCommand: AsyncParsableCommand {
               casectl trigger set Fraud --disabled
             """,
         subcommands: TriggerOptions.commands + [
-            Show.self, Move.self, Test.self, RestoreEntry<Self>.self,
+            Show.self, Move.self, Test.self, RestoreEntry<Trigger>.self,
         ]
     )
 
@@ -62,8 +62,7 @@ struct TriggerCommand: AsyncParsableCommand {
             try await session.change(
                 name,
                 read: { try await TriggerOptions.find(name, session.client) },
-                edit: { $0.position = position },
-                put: { try await TriggerOptions.put($0, if: $1, session) }
+                edit: { $0.position = position }
             )
         }
     }

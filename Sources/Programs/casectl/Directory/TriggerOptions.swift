@@ -106,12 +106,6 @@ struct TriggerOptions: EntryOptions {
         if let state { entry.disabled = state == .disabled }
     }
 
-    static func new(_ name: String) -> Trigger { Trigger(name: name) }
-
-    static func find(_ name: String, _ client: CaseClient) async throws -> Trigger? {
-        try await client.triggers.list().triggers.first { $0.name == name }
-    }
-
     static func saved(_ name: String, _ client: CaseClient) async throws -> Trigger {
         guard let trigger = try await find(name, client) else {
             throw Failure(.notFound, "there is no trigger \(name): see trigger list")
@@ -120,7 +114,7 @@ struct TriggerOptions: EntryOptions {
     }
 
     static func list(_ session: Session) async throws {
-        let triggers = try await session.client.triggers.list().triggers
+        let triggers = try await session.client.triggers.list()
         var table = Table("POSITION", "NAME", "STATE", "WHEN", "THEN")
         for trigger in triggers {
             table.add(
@@ -132,17 +126,5 @@ struct TriggerOptions: EntryOptions {
             )
         }
         try session.show(rows: triggers.map(\.json), table)
-    }
-
-    static func put(
-        _ entry: Trigger,
-        if condition: DirectoryCondition,
-        _ session: Session
-    ) async throws -> UInt64 {
-        try await session.client.triggers.put(entry, if: condition, options: session.call)
-    }
-
-    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.triggers.remove(name, options: session.call)
     }
 }

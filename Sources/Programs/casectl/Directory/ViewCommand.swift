@@ -82,7 +82,7 @@ struct ViewCommand: AsyncParsableCommand {
             var view = SavedView(name: target.name, shared: target.shared)
             try filters.apply(to: &view)
             try await target.change("is a view") {
-                try await $0.client.directory.put(view, onlyNew: true, options: $0.call)
+                try await $0.client.directory.put(view, createOnly: true, options: $0.call)
             }
         }
     }
@@ -106,7 +106,7 @@ struct ViewCommand: AsyncParsableCommand {
                 view.name = rename ?? view.name
                 try await session.client.directory.put(
                     view,
-                    replacing: target.name,
+                    renaming: target.name,
                     options: session.call
                 )
             }

@@ -170,12 +170,6 @@ private struct WebhookOptions: EntryOptions {
         if let paused { entry.paused = paused }
     }
 
-    static func new(_ name: String) -> Webhook { .with { $0.name = name } }
-
-    static func find(_ name: String, _ client: CaseClient) async throws -> Webhook? {
-        try await client.webhooks.list().first { $0.name == name }
-    }
-
     static func list(_ session: Session) async throws {
         try session.show(
             try await session.client.webhooks.list(),
@@ -184,17 +178,5 @@ private struct WebhookOptions: EntryOptions {
                 "problem",
             ]
         )
-    }
-
-    static func put(
-        _ entry: Webhook,
-        if condition: DirectoryCondition,
-        _ session: Session
-    ) async throws -> UInt64 {
-        try await session.client.webhooks.put(entry, if: condition, options: session.call)
-    }
-
-    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.webhooks.remove(name, options: session.call)
     }
 }

@@ -68,28 +68,10 @@ private struct WidgetOptions: EntryOptions {
         if let privacyLink { entry.privacyLink = privacyLink }
     }
 
-    static func new(_ name: String) -> Widget { .with { $0.name = name } }
-
-    static func find(_ name: String, _ client: CaseClient) async throws -> Widget? {
-        try await client.directory.widgets().first { $0.name == name }
-    }
-
     static func list(_ session: Session) async throws {
         try session.show(
             try await session.client.directory.widgets(),
             columns: ["name", "queue", "sites", "key_made_at"]
         )
-    }
-
-    static func put(
-        _ entry: Widget,
-        if condition: DirectoryCondition,
-        _ session: Session
-    ) async throws -> UInt64 {
-        try await session.client.directory.put(entry, if: condition, options: session.call)
-    }
-
-    static func remove(_ name: String, _ session: Session) async throws -> UInt64 {
-        try await session.client.directory.removeWidget(name, options: session.call)
     }
 }

@@ -16,7 +16,10 @@ struct MailboxCommand: AsyncParsableCommand {
               casectl mailbox import help@example.com unread
               casectl mailbox test help@example.com --reply-to me@example.com
             """,
-        subcommands: [Add.self, Import.self, List.self, Test.self, Remove.self, Provider.self]
+        subcommands: [
+            Add.self, Import.self, List.self, Test.self, Remove.self, Provider.self, Providers.self,
+            RemoveProvider.self,
+        ]
     )
 
     struct Add: SessionCommand {
@@ -55,7 +58,7 @@ struct MailboxCommand: AsyncParsableCommand {
                 password: Files.secret(in: passwordFile),
                 smtpPassword: smtpPasswordFile.map(Files.secret) ?? ""
             )
-            let stored = try await session.client.mailboxes.list().mailboxes
+            let stored = try await session.client.mailboxes.list()
                 .first { $0.address == address.lowercased() }
             var text = "\(address) is connected; check sending with casectl mailbox test\n"
             if inbox.all > 0 {
@@ -108,7 +111,7 @@ struct MailboxCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.mailboxes.list().mailboxes.map(\.listed),
+                try await session.client.mailboxes.list().map(\.listed),
                 columns: [
                     "address", "queue", "imap", "provider", "takes_tags", "imports", "problem",
                 ]
@@ -184,22 +187,52 @@ struct MailboxCommand: AsyncParsableCommand {
             ""
         @Option(help: "The IMAP server.") var imap = ""
         @Option(help: "The SMTP server.") var smtp = ""
+        @Option(help: .init("A new name. Its mailboxes follow.", valueName: "name"))
+        var rename: String?
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
             let provider = MailProvider.with {
-                ($0.name, $0.clientID, $0.scopes) = (name, clientID, scopes)
+                ($0.name, $0.clientID, $0.scopes) = (rename ?? name, clientID, scopes)
                 ($0.authorizeURL, $0.tokenURL) = (authorizeURL, tokenURL)
                 ($0.imap, $0.smtp) = (imap, smtp)
             }
             try await session.client.mailboxes.put(
                 provider,
-                clientSecret: clientSecretFile.map(Files.secret) ?? ""
+                clientSecret: clientSecretFile.map(Files.secret) ?? "",
+                renaming: rename == nil ? "" : name
             )
             try session.show(
-                ["name": name],
-                "\(name) is stored; sign in under \"Mailboxes\" on the desk\n"
+                ["name": provider.name],
+                "\(provider.name) is stored; sign in under \"Mailboxes\" on the desk\n"
             )
+        }
+    }
+
+    struct Providers: SessionCommand {
+        static let configuration = CommandConfiguration(abstract: "List the OAuth providers.")
+
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            try session.show(
+                try await session.client.mailboxes.providers(),
+                columns: ["name", "client_id", "imap", "smtp"]
+            )
+        }
+    }
+
+    struct RemoveProvider: SessionCommand {
+        static let configuration = CommandConfiguration(
+            abstract: "Remove an OAuth provider that no mailbox uses, with its secret."
+        )
+
+        @Argument(help: "The provider's name.") var name: String
+        @OptionGroup var global: GlobalOptions
+
+        func run(_ session: Session) async throws {
+            try await session.client.mailboxes.removeProvider(name)
+            try session.show(["name": name], "\(name) is removed\n")
         }
     }
 }

@@ -61,7 +61,7 @@ extension ArticleCommand {
                         continue
                     }
                     let new = change.applied(to: old)
-                    switch try await knowledge.put(new, onlyNew: old == nil) {
+                    switch try await knowledge.put(new, createOnly: old == nil) {
                     case old?.version: unchanged += 1
                     case 1: added += 1
                     default: changed += 1

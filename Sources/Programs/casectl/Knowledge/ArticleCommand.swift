@@ -92,7 +92,7 @@ struct ArticleCommand: AsyncParsableCommand {
             try await Session.run(global, key: keyOption.key) { session in
                 let version = try await session.client.knowledge.put(
                     article,
-                    onlyNew: true,
+                    createOnly: true,
                     options: session.call
                 )
                 try session.show(article: article.name, version: version, "is added")

@@ -115,11 +115,11 @@ struct LaterChanges {
             let newest = later.widget(old.name)
             var widget = old
             widget.signingKey = newest?.signingKey ?? []
-            widget.keyMadeAt = newest?.keyMadeAt ?? .zero
+            widget.definition.keyMadeAtMs = newest?.definition.keyMadeAtMs ?? 0
             // A removed widget comes back, but as a new one.
             let wasRemoved = newest?.generation != old.generation
-            if wasRemoved { commands.append(.removeWidget(old.name)) }
-            if wasRemoved || widget != old { commands.append(.putWidget(widget)) }
+            if wasRemoved { commands.append(.remove(.widget, old.name)) }
+            if wasRemoved || widget != old { commands.append(.put(widget)) }
         }
         for entry in restored.principals where entry.role == .requester {
             guard let newest = later.principal(entry.id) else { continue }

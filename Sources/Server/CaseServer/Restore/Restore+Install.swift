@@ -66,7 +66,7 @@ extension Restore {
         let paused = outcome.later.webhooksToPause(in: system.state)
         let retired = outcome.later.retirements(in: system.state)
         let repeated =
-            removals + revocations + retired + paused.map { SystemCommand.putWebhook($0) }
+            removals + revocations + retired + paused.map { SystemCommand.put($0) }
         // A read-only copy shows the staff as they were. It lets none of them sign in.
         let staff = (outcome.isReadOnly ? LaterChanges() : outcome.later).staffChanges(
             in: system.state

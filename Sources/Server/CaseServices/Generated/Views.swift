@@ -128,19 +128,6 @@ extension Mailbox {
     }
 }
 
-extension MailProvider {
-    package init(_ value: MailProviderRecord) {
-        self.init()
-        self.name = value.name
-        self.authorizeURL = value.authorizeURL
-        self.tokenURL = value.tokenURL
-        self.scopes = value.scopes
-        self.imap = value.imap
-        self.smtp = value.smtp
-        self.clientID = value.clientID
-    }
-}
-
 extension BackupStatus {
     package init(_ value: BackupRecord) {
         self.init()

@@ -19,7 +19,7 @@ struct StatisticsTests {
     /// The number of actions per user and round.
     static let deeds = 25
     /// The service levels of both queues. The Python script assumes the same values.
-    static let levels = ["first-answer 1s", "next-answer 1s", "solution 3s"]
+    static let levels = ["first_response 1s", "next_response 1s", "resolution 3s"]
 
     @Test func statisticsMatchTheCases() async throws {
         let nodes = try await LocalCluster(["--shards", "4"])
@@ -29,7 +29,7 @@ struct StatisticsTests {
                 Queue.with {
                     $0.name = name
                     $0.team = team
-                    $0.serviceLevels = Self.levels
+                    $0[.sla] = Self.levels.joined(separator: ", ")
                 }
             )
         }

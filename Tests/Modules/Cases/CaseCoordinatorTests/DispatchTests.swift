@@ -167,7 +167,7 @@ import Testing
         var centre = Centre(seed: 13)
         var queue = WorkQueue(id: QueueID("default"), team: TeamID("default"))
         queue.assignsChatsOnly = true
-        centre.world.cluster.must(.putQueue(queue))
+        centre.world.cluster.must(.put(queue))
         centre.world.elect()
         let email = centre.make()
         let chats = [centre.make(Self.widgetChat()), centre.make(.new(channel: .chat))]
@@ -227,7 +227,7 @@ import Testing
         var centre = Centre(seed: 5)
         let team = TeamID("default")
         centre.world.cluster.must(
-            .putQueue(WorkQueue(id: QueueID("finnish"), team: team, requiredSkills: ["suomi"]))
+            .put(WorkQueue(id: QueueID("finnish"), team: team, requiredSkills: ["suomi"]))
         )
         centre.world.elect()
         centre.make(.new(.urgent, queue: "finnish"))
@@ -291,7 +291,7 @@ import Testing
     /// Returns a centre with a widget, in which only the first agent takes cases, and urgent cases wait.
     private func centreWithWidget() -> Centre {
         var centre = Centre(seed: 11)
-        centre.world.cluster.must(.putWidget(WidgetRecord(name: "shop", queue: QueueID("default"))))
+        centre.world.cluster.must(.put(WidgetRecord(Widget(name: "shop"))))
         for agent in Self.agents.dropFirst() {
             centre.world.cluster.must(.setPresence(agent, .away))
         }

@@ -37,7 +37,7 @@ import Testing
     }
 
     private func queue(_ address: String) -> SystemCommand {
-        .putQueue(WorkQueue(id: QueueID("q"), team: TeamID("default"), recipients: [address]))
+        .put(WorkQueue(id: QueueID("q"), team: TeamID("default"), recipients: [address]))
     }
 
     private func setUp(
@@ -62,7 +62,7 @@ import Testing
     func permissionAllowsWhatTheRoleAdminMay(role: Role) {
         var cluster = TestCluster.founded()
         let commands: [SystemCommand] = [
-            .putTeam(TeamRecord(id: TeamID("t"))), .setSettings([NamedValue("centre-name", "T")]),
+            .put(TeamRecord(id: TeamID("t"))), .setSettings([NamedValue("centre-name", "T")]),
             .issueToken(token("t1", .access)), .putPrincipal(person(eva, role, isAdmin: true)),
         ]
         cluster.must(.putPrincipal(person(eva, role)))

@@ -24,7 +24,7 @@ import Testing
     private func put(_ edit: (inout ArticleRecord) -> Void) -> SystemCommand {
         var article = lamp
         edit(&article)
-        return .putArticle(article)
+        return .put(article)
     }
 
     private var earlierVersions: [UInt64] {
@@ -54,9 +54,9 @@ import Testing
     }
 
     @Test mutating func aChangeToAnOlderVersionIsRefused() {
-        cluster.must(.putArticle(lamp), put { ($0.text, $0.version) = ("Second", 1) })
+        cluster.must(.put(lamp), put { ($0.text, $0.version) = ("Second", 1) })
         #expect(cluster.apply(put { $0.version = 1 }).refusal == .articleChanged(current: 2))
-        cluster.must(.removeArticle("lamp"))
+        cluster.must(.remove(.article, "lamp"))
         #expect(
             cluster.apply(put { $0.version = 2 }).refusal
                 == .notFound(field: "article.name", id: "lamp")
@@ -73,7 +73,7 @@ import Testing
             cluster.apply(.addQuestion("secret \(number)", article: "lamp"), by: eva)
         }
         #expect(try earlierVersions == Array(5...25) + Array(30...49))
-        #expect(cluster.apply(.removeArticle("lamp"), by: sam).refusal == nil)
+        #expect(cluster.apply(.remove(.article, "lamp"), by: sam).refusal == nil)
         #expect(try earlierVersions == [])
         #expect(cluster.state.lastChange.number == 51)
         #expect(!cluster.rows.values.contains { $0.contains(Array("secret".utf8)) })
@@ -81,12 +81,12 @@ import Testing
 
     @Test mutating func anAgentCannotChangeTheWordsThatCustomersGet() {
         let forbidden = SystemRefusal.forbidden(role: .agent)
-        #expect(cluster.apply(.putArticle(lamp), by: eva).refusal == nil)
+        #expect(cluster.apply(.put(lamp), by: eva).refusal == nil)
         #expect(cluster.apply(put { $0.isPublic = true }, by: eva).refusal == forbidden)
         #expect(cluster.apply(put { $0.isAutomatic = true }, by: eva).refusal != nil)
-        #expect(cluster.apply(.removeArticle("lamp"), by: eva).refusal == forbidden)
+        #expect(cluster.apply(.remove(.article, "lamp"), by: eva).refusal == forbidden)
         #expect(cluster.apply(put { $0.isPublic = true }, by: sam).refusal == nil)
-        #expect(cluster.apply(.putArticle(lamp), by: eva).refusal == forbidden)
+        #expect(cluster.apply(.put(lamp), by: eva).refusal == forbidden)
         #expect(cluster.apply(.addQuestion("Dark?", article: "lamp"), by: eva).refusal == nil)
         for command in [put { $0.name = "own" }, .addQuestion("Dark!", article: "lamp")] {
             #expect(cluster.apply(command, by: bot).refusal == .forbidden(role: .aiAgent))
@@ -113,7 +113,7 @@ import Testing
 
     @Test mutating func theNumberOfArticlesIsLimited() {
         for number in 0..<500 { cluster.must(put { $0.name = "a\(number)" }) }
-        #expect(cluster.apply(.putArticle(lamp)).refusal == .tooMany(field: "articles", limit: 500))
+        #expect(cluster.apply(.put(lamp)).refusal == .tooMany(field: "articles", limit: 500))
         cluster.must(put { ($0.name, $0.text) = ("a0", "Changed") })
     }
 
@@ -128,7 +128,7 @@ import Testing
         #expect(cluster.apply(more, by: eva).refusal == .tooMany(field: "articles", limit: 10))
         #expect(cluster.apply(changed, by: eva).refusal == nil)
         #expect(cluster.apply(more, by: bo).refusal == nil)
-        #expect(cluster.apply(.putArticle(lamp), by: sam).refusal == nil)
+        #expect(cluster.apply(.put(lamp), by: sam).refusal == nil)
     }
 
     @Test func everyTitleGivesAValidNameOfItsOwn() {

@@ -26,13 +26,13 @@ import Testing
             "@": nil, "widget:shop": nil, "070.123.45": nil,
         ]
         for (text, name) in names {
-            #expect(BlockedSenderRecord.name(for: text) == name, "\(text)")
+            #expect(BlockedSender.name(for: text) == name, "\(text)")
         }
     }
 
     @Test mutating func aBlockCoversPlusAddressesAndSubdomainsAndNothingElse() throws {
         for name in ["ann@example.org", "example.net", "+46701234567"] {
-            cluster.must(.blockSender(BlockedSenderRecord(name: name)))
+            cluster.must(.put(BlockedSender(name: name)))
         }
         let state = try cluster.reloaded()
         func block(_ address: String, phone: String = "") -> String? {
@@ -53,8 +53,8 @@ import Testing
     @Test(arguments: ["help.acme.example", "acme.example", "Ann@example.org", "nonsense"])
     mutating func theOwnDomainAndMalformedNamesAreRefused(name: String) {
         guard
-            case .invalid("sender", _)? = cluster.apply(
-                .blockSender(BlockedSenderRecord(name: name))
+            case .invalid("sender.name", _)? = cluster.apply(
+                .put(BlockedSender(name: name))
             ).refusal
         else {
             Issue.record("\(name) was blocked")
@@ -111,21 +111,21 @@ import Testing
         let count = SystemLimits.blockedSendersMax
         for number in 0..<count {
             // Only the last two came from cases, and the very last is the older one.
-            let entry = BlockedSenderRecord(
+            let entry = BlockedSender(
                 name: "s\(number)@example.net",
-                blockedAt: Timestamp(millisecondsSince1970: Int64(number == count - 1 ? 1 : 2)),
-                caseID: number >= count - 2 ? Self.caseID : nil
+                blockedAtMs: number == count - 1 ? 1 : 2,
+                caseIDText: number >= count - 2 ? Self.caseID.description : ""
             )
             state.setRow(of: entry, isPresent: true)
         }
         func block(_ name: String) -> SystemRefusal? {
             do {
-                _ = try state.block(BlockedSenderRecord(name: name), by: nil)
+                _ = try state.block(BlockedSender(name: name), by: nil)
                 return nil
             } catch { return error }
         }
         func has(_ number: Int) -> Bool {
-            state.item(BlockedSenderRecord.self, named: "s\(number)@example.net") != nil
+            state.item(BlockedSender.self, named: "s\(number)@example.net") != nil
         }
         #expect(block("a.example") == nil && !has(count - 1) && has(count - 2))
         #expect(block("b.example") == nil && !has(count - 2))

@@ -24,9 +24,9 @@ import Testing
             configurationIndex: LogIndex(400)
         ),
         .setSettings([NamedValue("night", "every 5s")]),
-        .putTeam(TeamRecord(id: TeamID("t"), title: "T")),
-        .removeTeam(TeamID("t")),
-        .putQueue(
+        .put(TeamRecord(id: TeamID("t"), title: "T")),
+        .remove(TeamID("t")),
+        .put(
             WorkQueue(
                 id: QueueID("q"),
                 title: "Q",
@@ -37,7 +37,7 @@ import Testing
                 isAIFirst: true
             )
         ),
-        .removeQueue(QueueID("q")),
+        .remove(QueueID("q")),
         .putPrincipal(
             DirectoryEntry(
                 id: PrincipalID("p"),
@@ -85,7 +85,7 @@ import Testing
         ),
         .raiseClusterVersion(2), .reportVersion(node, known: 2),
         .replaceMember(node, with: TestCluster.member(9)), .drainMember(node, isDrained: true),
-        .putReply(CannedReply(name: "Hello there", text: "Hello {customer}!")),
+        .put(SavedReply(name: "Hello there", text: "Hello {customer}!"), renaming: "Hi"),
     ]
 
     static let refusals: [SystemRefusal] = [
@@ -124,7 +124,8 @@ import Testing
     /// Checks that the sample commands and refusals cover every enum case, by comparing their
     /// protobuf field numbers with the expected set.
     @Test func samplesCoverEveryEnumCase() {
-        #expect(Self.commands.map(\.fieldNumber).sorted() == (1...28).map { UInt8($0) } + [33, 51])
+        let numbers: [UInt8] = Array(1...10) + Array(14...28) + [33, 51]
+        #expect(Set(Self.commands.map(\.fieldNumber)) == Set(numbers))
         #expect(Self.refusals.map(\.fieldNumber).sorted() == (1...18).map { UInt8($0) })
     }
 

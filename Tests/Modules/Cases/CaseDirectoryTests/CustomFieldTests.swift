@@ -11,32 +11,32 @@ import Testing
 
     @Test mutating func aNewFieldComesLastAndAChangeKeepsItsKindAndPosition() throws {
         cluster.must(
-            .putField(CustomFieldRecord(name: "total", kind: .number, position: 7)),
-            .putField(CustomFieldRecord(name: "Order")),
-            .putField(CustomFieldRecord(name: "total", title: "Total"))
+            .put(CustomField(name: "total", kind: .number, position: 7)),
+            .put(CustomField(name: "Order")),
+            .put(CustomField(name: "total", displayName: "Total"))
         )
         #expect(
-            try cluster.reloaded().all(CustomFieldRecord.self) == [
-                CustomFieldRecord(name: "Order", kind: .text, position: 8),
-                CustomFieldRecord(name: "total", title: "Total", kind: .number, position: 7),
+            try cluster.reloaded().all(CustomField.self) == [
+                CustomField(name: "Order", kind: .text, position: 8),
+                CustomField(name: "total", displayName: "Total", kind: .number, position: 7),
             ]
         )
     }
 
     @Test mutating func aBadDefinitionIsRefusedForItsField() {
-        cluster.must(.putField(CustomFieldRecord(name: "due", kind: .date)))
+        cluster.must(.put(CustomField(name: "due", kind: .date)))
         let definitions = [
-            ("name", CustomFieldRecord(name: "")), ("name", CustomFieldRecord(name: "a:b")),
-            ("name", CustomFieldRecord(name: "Status")),
-            ("kind", CustomFieldRecord(name: "due", kind: .text)),
-            ("choices", CustomFieldRecord(name: "a", kind: .choice)),
-            ("choices", CustomFieldRecord(name: "a", kind: .text, choices: ["x"])),
-            ("choices", CustomFieldRecord(name: "a", kind: .choice, choices: ["x", "x"])),
-            ("choices", CustomFieldRecord(name: "a", kind: .choice, choices: ["x "])),
-            ("position", CustomFieldRecord(name: "a", position: 1_001)),
+            ("name", CustomField(name: "")), ("name", CustomField(name: "a:b")),
+            ("name", CustomField(name: "Status")),
+            ("kind", CustomField(name: "due", kind: .text)),
+            ("choices", CustomField(name: "a", kind: .choice)),
+            ("choices", CustomField(name: "a", kind: .text, choices: ["x"])),
+            ("choices", CustomField(name: "a", kind: .choice, choices: ["x", "x"])),
+            ("choices", CustomField(name: "a", kind: .choice, choices: ["x "])),
+            ("position", CustomField(name: "a", position: 1_001)),
         ]
         for (field, definition) in definitions {
-            guard case .invalid("field.\(field)", _)? = cluster.apply(.putField(definition)).refusal
+            guard case .invalid("field.\(field)", _)? = cluster.apply(.put(definition)).refusal
             else {
                 Issue.record("\(definition) was not refused for its \(field)")
                 continue

@@ -19,13 +19,13 @@ import Testing
         let queue = WorkQueue(id: QueueID("billing"), team: TeamID("default"))
         var louder = queue
         louder.signature = "Billing"
-        cluster.ask(.putQueue(queue), key: "1")
-        cluster.ask(.putQueue(queue), key: "2")  // Changes nothing.
-        cluster.ask(.putQueue(louder), key: "3")
+        cluster.ask(.put(queue), key: "1")
+        cluster.ask(.put(queue), key: "2")  // Changes nothing.
+        cluster.ask(.put(louder), key: "3")
         cluster.ask(.setSettings([NamedValue("zone", "Europe/Stockholm")]), key: "4")
-        cluster.ask(.removeQueue(queue.id), key: "5")
+        cluster.ask(.remove(queue.id), key: "5")
         // Changes that the cluster makes itself are not audited.
-        cluster.must(.putTeam(TeamRecord(id: TeamID("a"))))
+        cluster.must(.put(TeamRecord(id: TeamID("a"))))
         let found = try changes(cluster)
         #expect(found.map(\.number) == [1, 2, 3, 4])
         #expect(found.map(\.subject) == [.queue, .queue, .settings, .queue])
@@ -110,7 +110,7 @@ import Testing
         cluster.state.meta.changes = UInt64(SystemLimits.changesKept)
         let key = SystemRecord.changeKey(1)
         cluster.rows[key] = []
-        cluster.ask(.putTeam(TeamRecord(id: TeamID("a"))), key: "1")
+        cluster.ask(.put(TeamRecord(id: TeamID("a"))), key: "1")
         #expect(cluster.rows[key] == nil)
     }
 }

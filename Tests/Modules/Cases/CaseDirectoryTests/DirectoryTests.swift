@@ -11,8 +11,8 @@ import Testing
         var cluster = TestCluster.founded()
         let before = cluster.state.directoryVersion
         cluster.must(
-            .putTeam(TeamRecord(id: TeamID("kundtjänst"), title: "Kundtjänst")),
-            .putQueue(
+            .put(TeamRecord(id: TeamID("kundtjänst"), title: "Kundtjänst")),
+            .put(
                 WorkQueue(
                     id: QueueID("faktura"),
                     team: TeamID("kundtjänst"),
@@ -53,7 +53,7 @@ import Testing
         let queues = ["a", "b"].map { QueueID($0) }
         func put(_ id: QueueID, _ sends: Bool) {
             let queue = WorkQueue(id: id, team: TeamID("default"), aiSendsUnseen: sends)
-            cluster.must(.putQueue(queue))
+            cluster.must(.put(queue))
         }
         for (id, sends) in zip(queues, [false, true]) { put(id, sends) }
         cluster.must(
@@ -68,32 +68,32 @@ import Testing
     @Test func referencedEntriesCannotBeRemoved() {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putTeam(TeamRecord(id: TeamID("a"))),
-            .putTeam(TeamRecord(id: TeamID("b"))),
-            .putQueue(WorkQueue(id: QueueID("q"), team: TeamID("a"))),
+            .put(TeamRecord(id: TeamID("a"))),
+            .put(TeamRecord(id: TeamID("b"))),
+            .put(WorkQueue(id: QueueID("q"), team: TeamID("a"))),
             .putPrincipal(.agent("anna", teams: ["b"])),
             .putPrincipal(
                 DirectoryEntry(id: PrincipalID("bot"), role: .aiAgent, queues: [QueueID("q")])
             )
         )
         let refusals: [(SystemCommand, SystemRefusal)] = [
-            (.removeTeam(TeamID("a")), .inUse(field: "team.id", id: "a", by: "queue q")),
-            (.removeTeam(TeamID("b")), .inUse(field: "team.id", id: "b", by: "principal anna")),
-            (.removeTeam(TeamID("c")), .notFound(field: "team.id", id: "c")),
-            (.removeQueue(QueueID("q")), .inUse(field: "queue.id", id: "q", by: "principal bot")),
-            (.removeQueue(QueueID("x")), .notFound(field: "queue.id", id: "x")),
+            (.remove(TeamID("a")), .inUse(field: "name", id: "a", by: "queue q")),
+            (.remove(TeamID("b")), .inUse(field: "name", id: "b", by: "principal anna")),
+            (.remove(TeamID("c")), .notFound(field: "name", id: "c")),
+            (.remove(QueueID("q")), .inUse(field: "name", id: "q", by: "principal bot")),
+            (.remove(QueueID("x")), .notFound(field: "name", id: "x")),
             (
-                .removeQueue(QueueID("default")),
-                .inUse(field: "queue.id", id: "default", by: "setting default-queue")
+                .remove(QueueID("default")),
+                .inUse(field: "name", id: "default", by: "setting default-queue")
             ),
         ]
         for (command, refusal) in refusals { #expect(cluster.apply(command).refusal == refusal) }
         cluster.must(
             .removePrincipal(PrincipalID("bot")),
             .removePrincipal(PrincipalID("anna")),
-            .removeQueue(QueueID("q")),
-            .removeTeam(TeamID("a")),
-            .removeTeam(TeamID("b"))
+            .remove(QueueID("q")),
+            .remove(TeamID("a")),
+            .remove(TeamID("b"))
         )
         #expect(cluster.state.teams.map(\.id.rawValue) == ["default"])
     }
@@ -109,11 +109,11 @@ import Testing
             { $0.id = PrincipalID(String(repeating: "a", count: 321)) }
         ),
         (
-            .tooLong(field: "principal.title", limit: 256),
+            .tooLong(field: "principal.display_name", limit: 256),
             { $0.title = String(repeating: "a", count: 257) }
         ),
         (
-            .invalid(field: "principal.title", reason: "has a control character"),
+            .invalid(field: "principal.display_name", reason: "has a control character"),
             { $0.title = "a\nb" }
         ),
         (
@@ -129,7 +129,7 @@ import Testing
             { $0.queues = [QueueID("default")] }
         ),
         (
-            .invalid(field: "principal.contacts", reason: "does not go with the role agent"),
+            .invalid(field: "principal.addresses", reason: "does not go with the role agent"),
             { $0.contacts = ["a@b"] }
         ),
         (
@@ -140,11 +140,11 @@ import Testing
             }
         ),
         (
-            .invalid(field: "principal.case_maximum", reason: "does not go with the role reviewer"),
+            .invalid(field: "principal.maximum", reason: "does not go with the role reviewer"),
             { $0.role = .reviewer }
         ),
         (
-            .invalid(field: "principal.case_maximum", reason: "takes 0 to 1000"),
+            .invalid(field: "principal.maximum", reason: "takes 0 to 1000"),
             { $0.caseMaximum = 1_001 }
         ),
         (.notFound(field: "principal.teams", id: "x"), { $0.teams = [TeamID("x")] }),
@@ -171,7 +171,7 @@ import Testing
     @Test func badQueuesNameTheField() {
         var cluster = TestCluster.founded()
         let team = TeamID("default")
-        cluster.must(.putQueue(WorkQueue(id: QueueID("q"), team: team, recipients: ["a@b"])))
+        cluster.must(.put(WorkQueue(id: QueueID("q"), team: team, recipients: ["a@b"])))
         let cases: [(WorkQueue, SystemRefusal)] = [
             (
                 WorkQueue(id: QueueID("r"), team: TeamID("x")),
@@ -179,12 +179,12 @@ import Testing
             ),
             (
                 WorkQueue(id: QueueID("r"), team: team, recipients: ["A@B"]),
-                .exists(field: "queue.recipients", id: "q")
+                .exists(field: "queue.addresses", id: "q")
             ),
             (
                 WorkQueue(id: QueueID("r"), team: team, recipients: ["nonsense"]),
                 .invalid(
-                    field: "queue.recipients",
+                    field: "queue.addresses",
                     reason: "takes mail addresses, numbers as +4681234567, and widget:name"
                 )
             ),
@@ -194,22 +194,22 @@ import Testing
                     team: team,
                     recipients: (0...64).map { "a\($0)@b" }
                 ),
-                .tooMany(field: "queue.recipients", limit: 64)
+                .tooMany(field: "queue.addresses", limit: 64)
             ),
             (
                 WorkQueue(id: QueueID(""), team: team),
-                .invalid(field: "queue.id", reason: "is empty")
+                .invalid(field: "queue.name", reason: "is empty")
             ),
         ]
         for (queue, refusal) in cases {
-            #expect(cluster.apply(.putQueue(queue)).refusal == refusal)
+            #expect(cluster.apply(.put(queue)).refusal == refusal)
         }
         // A queue's mail addresses can be changed or removed. Another queue can then use a removed
         // address.
         cluster.must(
-            .putQueue(WorkQueue(id: QueueID("q"), team: team, recipients: ["c@d", "a@b"])),
-            .putQueue(WorkQueue(id: QueueID("q"), team: team)),
-            .putQueue(WorkQueue(id: QueueID("r"), team: team, recipients: ["a@b"]))
+            .put(WorkQueue(id: QueueID("q"), team: team, recipients: ["c@d", "a@b"])),
+            .put(WorkQueue(id: QueueID("q"), team: team)),
+            .put(WorkQueue(id: QueueID("r"), team: team, recipients: ["a@b"]))
         )
     }
 
@@ -229,7 +229,7 @@ import Testing
         let taken = cluster.apply(
             .putPrincipal(.requester("kund-2", contacts: ["kund@example.com"]))
         )
-        #expect(taken.refusal == .exists(field: "principal.contacts", id: "kund-1"))
+        #expect(taken.refusal == .exists(field: "principal.addresses", id: "kund-1"))
         cluster.must(
             .putPrincipal(.requester("kund-1", contacts: ["+46701234567"])),
             .putPrincipal(.requester("kund-2", contacts: ["kund@example.com"]))
@@ -263,8 +263,8 @@ import Testing
         let version = cluster.state.directoryVersion
         cluster.must(
             .putPrincipal(.agent("anna", teams: ["default", "default"])),
-            .putTeam(TeamRecord(id: TeamID("default"))),
-            .putQueue(WorkQueue(id: QueueID("default"), team: TeamID("default")))
+            .put(TeamRecord(id: TeamID("default"))),
+            .put(WorkQueue(id: QueueID("default"), team: TeamID("default")))
         )
         #expect(cluster.state.directoryVersion == version)
     }
@@ -321,7 +321,7 @@ import Testing
         var cluster = TestCluster.founded()
         let anna = PrincipalID("anna")
         cluster.must(.putPrincipal(.agent("anna")))
-        let team = SystemCommand.putTeam(TeamRecord(id: TeamID("x")))
+        let team = SystemCommand.put(TeamRecord(id: TeamID("x")))
         #expect(cluster.apply(team, by: anna).refusal == .forbidden(role: .agent))
         #expect(cluster.apply(team, by: TestCluster.admin).refusal == nil)
         let ghost = cluster.apply(team, by: PrincipalID("ghost")).refusal
@@ -380,7 +380,7 @@ import Testing
         )
         #expect(cluster.state.notices.isEmpty)
         let unknown = cluster.apply(.removePrincipal(PrincipalID("r"))).refusal
-        #expect(unknown == .notFound(field: "principal.name", id: "r"))
+        #expect(unknown == .notFound(field: "name", id: "r"))
     }
 
     private func done(

@@ -32,14 +32,14 @@ import Testing
 
     @Test func bootstrapMustComeFirstAndOnlyOnce() {
         var cluster = TestCluster()
-        #expect(cluster.apply(.putTeam(TeamRecord(id: TeamID("a")))).refusal == .notInitialized)
+        #expect(cluster.apply(.put(TeamRecord(id: TeamID("a")))).refusal == .notInitialized)
         #expect(
-            cluster.ask(.putTeam(TeamRecord(id: TeamID("a"))), key: "k").refusal == .notInitialized
+            cluster.ask(.put(TeamRecord(id: TeamID("a"))), key: "k").refusal == .notInitialized
         )
         cluster.must(.initialize(TestCluster.founding()))
         let again = cluster.apply(.initialize(TestCluster.founding()))
         #expect(again.refusal == .alreadyInitialized)
-        #expect(cluster.ask(.putTeam(TeamRecord(id: TeamID("a"))), key: "k").refusal == nil)
+        #expect(cluster.ask(.put(TeamRecord(id: TeamID("a"))), key: "k").refusal == nil)
     }
 
     static let bad: [(String, @Sendable (inout ClusterFounding) -> Void)] = [

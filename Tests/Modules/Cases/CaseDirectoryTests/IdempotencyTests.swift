@@ -7,13 +7,13 @@ import Testing
 @testable import CaseDirectory
 
 @Suite(.short) struct IdempotencyTests {
-    private let team = SystemCommand.putTeam(TeamRecord(id: TeamID("x")))
+    private let team = SystemCommand.put(TeamRecord(id: TeamID("x")))
 
     @Test func repeatedKeyReturnsTheFirstResultWithoutEffect() throws {
         var cluster = TestCluster.founded()
         let first = cluster.ask(team, key: "k", content: "1")
         cluster.advance(.seconds(60))
-        cluster.must(.removeTeam(TeamID("x")))
+        cluster.must(.remove(TeamID("x")))
         let version = cluster.state.directoryVersion
         #expect(cluster.ask(team, key: "k", content: "1") == first)
         #expect(cluster.state.team(TeamID("x")) == nil)
@@ -24,11 +24,11 @@ import Testing
 
     @Test func refusalsAreRememberedWithoutTheInput() {
         var cluster = TestCluster.founded()
-        let remove = SystemCommand.removeTeam(TeamID("x"))
+        let remove = SystemCommand.remove(TeamID("x"))
         let first = cluster.ask(remove, key: "k")
-        #expect(first.refusal == .notFound(field: "team.id", id: "x"))
+        #expect(first.refusal == .notFound(field: "name", id: "x"))
         cluster.must(team)
-        #expect(cluster.ask(remove, key: "k").refusal == .notFound(field: "team.id", id: ""))
+        #expect(cluster.ask(remove, key: "k").refusal == .notFound(field: "name", id: ""))
         #expect(cluster.state.team(TeamID("x")) != nil)
     }
 
@@ -42,7 +42,7 @@ import Testing
 
     @Test func resultsExpireByReplicatedTimeAndNotBefore() {
         var cluster = TestCluster.founded()
-        let remove = SystemCommand.removeTeam(TeamID("x"))
+        let remove = SystemCommand.remove(TeamID("x"))
         let first = cluster.ask(remove, key: "k")
         cluster.must(team)
         cluster.advance(TimeSpan(milliseconds: 86_400_000 - 1))
@@ -138,7 +138,7 @@ import Testing
         cluster.advance(.seconds(10))
         cluster.must(team)
         cluster.now = TestCluster.start
-        cluster.must(.putTeam(TeamRecord(id: TeamID("y"))))
+        cluster.must(.put(TeamRecord(id: TeamID("y"))))
         #expect(cluster.state.now == TestCluster.start + .seconds(10))
     }
 }

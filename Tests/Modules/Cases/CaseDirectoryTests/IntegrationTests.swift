@@ -19,12 +19,12 @@ import Testing
             secret: [7]
         )
         webhook.progress = .init(incarnation: 1, positions: [5, 5])
-        cluster.must(.putPrincipal(.agent("eva")), .putWebhook(webhook))
+        cluster.must(.putPrincipal(.agent("eva")), .put(webhook))
     }
 
     @Test mutating func positionsFallOnlyAfterARestore() throws {
         cluster.must(.advanceWebhook("crm", .init(incarnation: 1, positions: [9, 2])))
-        cluster.must(.putWebhook(WebhookRecord(name: "crm", url: "https://new.example")))
+        cluster.must(.put(WebhookRecord(name: "crm", url: "https://new.example")))
         #expect(positions == [9, 5] && cluster.state.webhook("crm")?.secret == [7])
         cluster.must(
             .beginIncarnation(2),

@@ -11,19 +11,20 @@ import Testing
     private var cluster = TestCluster.founded()
 
     private func macro(_ text: String, _ steps: MacroStep...) -> SystemCommand {
-        .putReply(
-            CannedReply(name: "M", text: text, steps: steps.isEmpty ? nil : MacroSteps(steps))
-        )
+        var reply = SavedReply(name: "M", text: text)
+        reply.steps = MacroSteps(steps)
+        return .put(reply)
     }
 
     @Test mutating func aMacroThatCouldNotRunIsRefusedForItsField() {
         let invalid = [
-            ("reply.steps.status", macro("Hi", .queue("default"), .status(.resolved))),
-            ("reply.steps.status", macro("Hi", .status(.closed))),
+            ("reply.status", macro("Hi", .queue("default"), .status(.resolved))),
+            ("reply.status", macro("Hi", .status(.closed))),
             ("reply.text", macro("", .status(.pending))),
+            ("reply.text", macro("")),
             ("reply.text", macro(" ", .addTag("a"))),
-            ("reply.steps.add_tags", macro("", .addTag(" "))),
-            ("reply.steps.remove_tags", macro("", .addTag("a"), .removeTag("a"))),
+            ("reply.add_tags", macro("", .addTag(" "))),
+            ("reply.remove_tags", macro("", .addTag("a"), .removeTag("a"))),
         ]
         for (field, command) in invalid {
             guard case .invalid(field, _)? = cluster.apply(command).refusal else {
@@ -33,21 +34,21 @@ import Testing
         }
         #expect(
             cluster.apply(macro("", .queue("none"))).refusal
-                == .notFound(field: "reply.steps.queue", id: "none")
+                == .notFound(field: "reply.queue", id: "none")
         )
     }
 
     @Test mutating func aMacroWithoutTextStaysAndHoldsItsQueue() throws {
         let queue = QueueID("billing")
         cluster.must(
-            .putQueue(WorkQueue(id: queue, team: TeamID("default"))),
+            .put(WorkQueue(id: queue, team: TeamID("default"))),
             macro("", .queue("billing"))
         )
-        #expect(try cluster.reloaded().all(CannedReply.self).map(\.steps?.queue) == ["billing"])
-        guard case .inUse(_, _, "macro M")? = cluster.apply(.removeQueue(queue)).refusal else {
+        #expect(try cluster.reloaded().all(SavedReply.self).map(\.queue) == ["billing"])
+        guard case .inUse(_, _, "macro M")? = cluster.apply(.remove(queue)).refusal else {
             Issue.record("the queue was removed")
             return
         }
-        cluster.must(macro(""), .removeQueue(queue))
+        cluster.must(.remove(.reply, "M"), .remove(queue))
     }
 }

@@ -10,7 +10,7 @@ import Testing
 @Suite(.short) struct QueueRulesTests {
     private static let billing = QueueID("billing")
     private static let company = [
-        NamedValue("sla", "first-answer 4h, urgent first-answer 30m"),
+        NamedValue("sla", "first_response 4h, urgent first_response 30m"),
         NamedValue("sla-alert", "on"),
         NamedValue("hours", "mon-fri 08:00-17:00"), NamedValue("holidays", "2030-12-25"),
         NamedValue("zone", "Europe/Stockholm"), NamedValue(QueueRules.offsetsName, "0:3600000"),
@@ -23,7 +23,7 @@ import Testing
         var cluster = TestCluster.founded()
         var queue = WorkQueue(id: Self.billing, team: TeamID("default"))
         queue.overrides = try RuleOverrides(pairs)
-        cluster.must(.setSettings(Self.company), .putQueue(queue))
+        cluster.must(.setSettings(Self.company), .put(queue))
         return cluster
     }
 
@@ -64,7 +64,7 @@ import Testing
     @Test func aBadRuleIsRefusedUnderItsSettingsName() {
         var cluster = TestCluster.founded()
         let bad = [
-            "sla": "solution 1h, solution 2h", "hours": "weekdays", "holidays": "Christmas",
+            "sla": "resolution 1h, resolution 2h", "hours": "weekdays", "holidays": "Christmas",
             "acknowledge": "yes", "remind-after": "91d", "silence-after": "never",
         ]
         for (name, value) in bad {

@@ -75,17 +75,17 @@ import Testing
                 )
             )
         case 3: return .removePrincipal(person)
-        case 4: return .putTeam(TeamRecord(id: TeamID(pick(teams))))
-        case 5: return .removeTeam(TeamID(pick(teams)))
+        case 4: return .put(TeamRecord(id: TeamID(pick(teams))))
+        case 5: return .remove(TeamID(pick(teams)))
         case 6, 7:
-            return .putQueue(
+            return .put(
                 WorkQueue(
                     id: QueueID(pick(queues)),
                     team: TeamID(pick(teams)),
                     recipients: some(contacts)
                 )
             )
-        case 8: return .removeQueue(QueueID(pick(queues)))
+        case 8: return .remove(QueueID(pick(queues)))
         case 9: return .setPresence(person, pick(Presence.allCases))
         case 10:
             let id = "t\(Int.random(in: 0..<8, using: &random))"
@@ -108,12 +108,12 @@ import Testing
         switch command {
         case .putPrincipal(let entry): return naive.put(entry)
         case .removePrincipal(let id): return naive.remove(id.rawValue)
-        case .putTeam(let team):
+        case .putItem(.team(let team), _):
             naive.teams.insert(team.id.rawValue)
             return true
-        case .removeTeam(let id): return naive.removeTeam(id.rawValue)
-        case .putQueue(let queue): return naive.put(queue)
-        case .removeQueue(let id): return naive.removeQueue(id.rawValue)
+        case .removeItem(.team, let name): return naive.removeTeam(name)
+        case .putItem(.queue(let queue), _): return naive.put(queue)
+        case .removeItem(.queue, let name): return naive.removeQueue(name)
         case .setPresence(let id, let presence): return naive.set(presence, of: id.rawValue)
         case .issueToken(let token):
             return naive.issue(

@@ -26,7 +26,7 @@ import Testing
         of person: PrincipalID?,
         replacing old: String = ""
     ) -> SystemCommand {
-        .putView(ViewRecord(person: person, view: SavedView(name: name)), replaces: old)
+        .putView(ViewRecord(person: person, view: SavedView(name: name)), renameFrom: old)
     }
 
     private func names(for person: PrincipalID) throws -> [String] {
@@ -83,8 +83,10 @@ import Testing
             ("order", SavedView(name: "A", order: .queue)),
         ]
         for (field, view) in views {
-            let refusal = cluster.apply(.putView(ViewRecord(person: eva, view: view), replaces: ""))
-                .refusal
+            let refusal = cluster.apply(
+                .putView(ViewRecord(person: eva, view: view), renameFrom: "")
+            )
+            .refusal
             #expect(refusal?.description.contains("view.\(field)") == true, "\(field)")
         }
     }

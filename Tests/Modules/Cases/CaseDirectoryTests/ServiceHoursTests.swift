@@ -33,11 +33,11 @@ import Testing
     }
 
     @Test func serviceLevelsRoundTripThroughText() {
-        for text in ["first-answer 4h", "urgent first-answer 30m", "solution 2d"] {
+        for text in ["first_response 4h", "urgent first_response 30m", "resolution 2d"] {
             #expect(ServiceLevel(text)?.text == text)
         }
         for text in [
-            "", "4h", "first-answer", "soon first-answer 4h", "answer 4h", "solution 0s",
+            "", "4h", "first_response", "soon first_response 4h", "answer 4h", "resolution 0s",
             "high solution",
         ] {
             #expect(ServiceLevel(text) == nil, "\(text)")

@@ -107,9 +107,9 @@ import Testing
     @Test func newDefaultQueueGetsUnmatchedContacts() {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putQueue(WorkQueue(id: QueueID("inbox"), team: TeamID("default"))),
+            .put(WorkQueue(id: QueueID("inbox"), team: TeamID("default"))),
             .setSettings([NamedValue("default-queue", "inbox")]),
-            .removeQueue(QueueID("default"))
+            .remove(QueueID("default"))
         )
         let facts = cluster.state.queueFacts(forRecipients: [], channel: .email)
         #expect(facts?.id.rawValue == "inbox")
@@ -149,17 +149,17 @@ import Testing
 
     @Test func equivalentIDsAreRefused() {
         var cluster = TestCluster.founded()
-        let composed = cluster.apply(.putTeam(TeamRecord(id: TeamID("k\u{F6}")))).refusal
+        let composed = cluster.apply(.put(TeamRecord(id: TeamID("k\u{F6}")))).refusal
         #expect(composed == nil)
-        let split = cluster.apply(.putTeam(TeamRecord(id: TeamID("ko\u{308}")))).refusal
+        let split = cluster.apply(.put(TeamRecord(id: TeamID("ko\u{308}")))).refusal
         guard case .invalid(let field, _) = split else {
             Issue.record("\(String(describing: split))")
             return
         }
-        #expect(field == "team.id")
+        #expect(field == "team.name")
         // Lookups compare bytes, so "o" plus a combining diaeresis does not match the stored "ö".
-        let missing = cluster.apply(.removeTeam(TeamID("ko\u{308}"))).refusal
-        #expect(missing == .notFound(field: "team.id", id: "ko\u{308}"))
+        let missing = cluster.apply(.remove(TeamID("ko\u{308}"))).refusal
+        #expect(missing == .notFound(field: "name", id: "ko\u{308}"))
     }
 
     @Test func contactForms() {

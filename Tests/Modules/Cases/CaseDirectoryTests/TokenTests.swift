@@ -12,8 +12,8 @@ import Testing
     private func cluster() -> TestCluster {
         var cluster = TestCluster.founded()
         cluster.must(
-            .putTeam(TeamRecord(id: TeamID("b"))),
-            .putTeam(TeamRecord(id: TeamID("a"))),
+            .put(TeamRecord(id: TeamID("b"))),
+            .put(TeamRecord(id: TeamID("a"))),
             .putPrincipal(.agent("anna", teams: ["b", "a", "b"]))
         )
         return cluster
@@ -69,8 +69,8 @@ import Testing
     @Test func actorHasAIQueueTeamsOrRequesterAliases() {
         var cluster = cluster()
         cluster.must(
-            .putQueue(WorkQueue(id: QueueID("q2"), team: TeamID("b"))),
-            .putQueue(WorkQueue(id: QueueID("q1"), team: TeamID("a"))),
+            .put(WorkQueue(id: QueueID("q2"), team: TeamID("b"))),
+            .put(WorkQueue(id: QueueID("q1"), team: TeamID("a"))),
             .putPrincipal(
                 DirectoryEntry(
                     id: PrincipalID("bot"),
@@ -99,7 +99,7 @@ import Testing
         // Once the cluster's time has passed the expiry, the token is refused even if it is checked
         // with an earlier time.
         cluster.advance(.seconds(11))
-        cluster.must(.putTeam(TeamRecord(id: TeamID("later"))))
+        cluster.must(.put(TeamRecord(id: TeamID("later"))))
         #expect(!works("t1", TestCluster.start))
         #expect(works("t2", cluster.now))
         cluster.must(.revokeToken("t2"), .revokeToken("t2"))

@@ -12,12 +12,12 @@ import Testing
 
     init() {
         cluster.must(
-            .putTeam(TeamRecord(id: TeamID("money"))),
-            .putQueue(WorkQueue(id: QueueID("billing"), team: TeamID("money"))),
-            .putField(CustomFieldRecord(name: "plan")),
-            .putReply(CannedReply(name: "Thanks", text: "Thank you!"))
+            .put(TeamRecord(id: TeamID("money"))),
+            .put(WorkQueue(id: QueueID("billing"), team: TeamID("money"))),
+            .put(CustomField(name: "plan")),
+            .put(SavedReply(name: "Thanks", text: "Thank you!"))
         )
-        for trigger in cluster.state.triggers { cluster.must(.removeTrigger(trigger.name)) }
+        for trigger in cluster.state.triggers { cluster.must(.remove(.trigger, trigger.name)) }
     }
 
     private func trigger(_ name: String = "a", _ change: (inout Trigger) -> Void) -> Trigger {
@@ -41,15 +41,15 @@ import Testing
         func order() throws -> String {
             try cluster.reloaded().triggers.map { "\($0.position)\($0.name)" }.joined()
         }
-        for name in ["c", "a", "b"] { cluster.must(.putTrigger(trigger(name) { _ in })) }
-        cluster.must(.putTrigger(trigger("c") { $0.disabled = true }))
+        for name in ["c", "a", "b"] { cluster.must(.put(trigger(name) { _ in })) }
+        cluster.must(.put(trigger("c") { $0.disabled = true }))
         #expect(try order() == "1c2a3b")
-        cluster.must(.putTrigger(trigger("b") { $0.position = 1 }))
+        cluster.must(.put(trigger("b") { $0.position = 1 }))
         #expect(try order() == "1b2c3a")
-        cluster.must(.putTrigger(trigger("b") { $0.position = 99 }), .removeTrigger("c"))
+        cluster.must(.put(trigger("b") { $0.position = 99 }), .remove(.trigger, "c"))
         #expect(try order() == "1a2b")
-        for number in 3...200 { cluster.must(.putTrigger(trigger("t\(number)") { _ in })) }
-        let refusal = cluster.apply(.putTrigger(trigger("more") { $0.position = 1 })).refusal
+        for number in 3...200 { cluster.must(.put(trigger("t\(number)") { _ in })) }
+        let refusal = cluster.apply(.put(trigger("more") { $0.position = 1 })).refusal
         #expect(refusal == .tooMany(field: "triggers", limit: 200))
     }
 
@@ -66,7 +66,7 @@ import Testing
             ("acknowledgement", { ($0.acknowledgement, $0.noAcknowledgement) = ("Thanks", true) }),
         ]
         for (field, change) in changes {
-            let refusal = cluster.apply(.putTrigger(trigger("a", change))).refusal
+            let refusal = cluster.apply(.put(trigger("a", change))).refusal
             #expect(refusal?.description.hasPrefix("trigger.\(field): ") == true, "\(field)")
         }
     }
@@ -77,17 +77,17 @@ import Testing
             $0.fields = [NamedValue("plan", "Pro")]
         }
         let removals: [SystemCommand] = [
-            .removeQueue(QueueID("billing")), .removeField("plan"),
-            .putReply(CannedReply(name: "Thanks", text: "")),
+            .remove(QueueID("billing")), .remove(.field, "plan"),
+            .remove(.reply, "Thanks"),
         ]
-        cluster.must(.putTrigger(user))
+        cluster.must(.put(user))
         for removal in removals {
             guard case .inUse(_, _, "trigger a")? = cluster.apply(removal).refusal else {
                 Issue.record("\(removal) was not refused")
                 continue
             }
         }
-        cluster.must(.removeTrigger("a"))
+        cluster.must(.remove(.trigger, "a"))
         for removal in removals { cluster.must(removal) }
     }
 
@@ -106,7 +106,7 @@ import Testing
             (false, { $0.outsideHours = true }), (false, { $0.disabled = true }),
         ]
         for (number, change) in changes.enumerated() {
-            cluster.must(.putTrigger(trigger("\(number)", change.1)))
+            cluster.must(.put(trigger("\(number)", change.1)))
         }
         let new = try email(from: "ann@mail.shop.example")
         var facts = TriggerFacts(new, saying: nil, at: cluster.now, cluster.state)

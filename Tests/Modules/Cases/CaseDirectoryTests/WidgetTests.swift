@@ -10,17 +10,17 @@ import Testing
     private var cluster = TestCluster.founded()
 
     @Test mutating func aWidgetIsStoredInCanonicalFormAndKeepsItsKey() throws {
-        var widget = WidgetRecord(name: "shop", queue: QueueID(""), signingKey: [7])
-        cluster.must(.putWidget(widget))
-        widget.sites = [
+        var widget = WidgetRecord(Widget(name: "shop"), signingKey: [7])
+        cluster.must(.put(widget))
+        widget.definition.sites = [
             "Shop.Example.com/cart", "https://shop.example.com:443", "http://localhost:8080",
             "*.example.org",
         ]
         widget.signingKey = []
-        cluster.must(.putWidget(widget))
+        cluster.must(.put(widget))
         let stored = try #require(try cluster.reloaded().widget("shop"))
         #expect(
-            stored.sites == [
+            stored.definition.sites == [
                 "http://localhost:8080", "https://*.example.org", "https://shop.example.com",
             ]
         )
@@ -38,13 +38,13 @@ import Testing
         ("privacy_link", "javascript:alert(1)"),
     ])
     mutating func aValueThatCouldChangeAPageIsRefused(field: String, value: String) {
-        var widget = WidgetRecord(name: "shop", queue: QueueID("default"))
+        var widget = WidgetRecord(Widget(name: "shop"))
         switch field {
-        case "name": widget.name = value
-        case "sites": widget.sites = [value]
-        default: widget.privacyLink = value
+        case "name": widget.definition.name = value
+        case "sites": widget.definition.sites = [value]
+        default: widget.definition.privacyLink = value
         }
-        guard case .refused(.invalid("widget.\(field)", _)) = cluster.apply(.putWidget(widget))
+        guard case .refused(.invalid("widget.\(field)", _)) = cluster.apply(.put(widget))
         else {
             Issue.record("the value was not refused for its field")
             return
@@ -53,9 +53,9 @@ import Testing
 
     @Test mutating func aWidgetsQueueCannotBeRemoved() {
         let queue = WorkQueue(id: QueueID("sales"), team: TeamID("default"))
-        cluster.must(.putQueue(queue), .putWidget(WidgetRecord(name: "shop", queue: queue.id)))
-        let refused = cluster.apply(.removeQueue(queue.id))
-        #expect(refused == .refused(.inUse(field: "queue.id", id: "sales", by: "widget shop")))
-        cluster.must(.removeWidget("shop"), .removeQueue(queue.id))
+        cluster.must(.put(queue), .put(WidgetRecord(Widget(name: "shop", queue: "sales"))))
+        let refused = cluster.apply(.remove(queue.id))
+        #expect(refused == .refused(.inUse(field: "name", id: "sales", by: "widget shop")))
+        cluster.must(.remove(.widget, "shop"), .remove(queue.id))
     }
 }

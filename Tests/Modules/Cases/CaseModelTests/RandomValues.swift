@@ -300,7 +300,7 @@ struct RandomValues {
 
     mutating func service() -> QueueService {
         let level = ServiceLevel(
-            pick(SLATarget.allCases),
+            pick(SLAMetric.allCases),
             maybe { $0.priority() },
             within: .seconds(Int64(below(100)))
         )

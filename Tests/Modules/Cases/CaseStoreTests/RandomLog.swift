@@ -323,7 +323,7 @@ struct RandomLog {
         case 16:
             let span = TimeSpan.seconds(Int64.random(in: 1...50_000, using: &random))
             let service = QueueService(
-                levels: SLATarget.allCases.map { ServiceLevel($0, within: span) },
+                levels: SLAMetric.allCases.map { ServiceLevel($0, within: span) },
                 callsForHelp: chance(of: 50),
                 noReply: NoReplyRule(
                     remindsAfter: chance(of: 80) ? .seconds(span.milliseconds / 3_000) : nil,

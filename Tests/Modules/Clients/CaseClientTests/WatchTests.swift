@@ -156,7 +156,7 @@ import Testing
         }
     }
 
-    @Test func historyPaginatesByEntryNumber() async throws {
+    @Test func entriesFollowThePageTokens() async throws {
         let script = try [(1, true), (2, false)].map { number, more in
             try ScriptedServer.Answer.reply(
                 HistoryResponse.with {
@@ -171,8 +171,8 @@ import Testing
                 numbers.append(entry.number)
             }
             #expect(numbers == [1, 2])
-            let after = try server.requests(HistoryRequest.self).map(\.afterEntry)
-            #expect(after == [0, 1])
+            let tokens = try server.requests(HistoryRequest.self).map(\.pageToken)
+            #expect(tokens == ["", "next"])
         }
     }
 
@@ -181,7 +181,7 @@ import Testing
             try ScriptedServer.Answer.reply(
                 ListTeamsResponse.with {
                     $0.teams = [.with { $0.name = name }]
-                    $0.more = more
+                    $0.nextPageToken = more ? "next" : ""
                 }
             )
         }

@@ -13,7 +13,7 @@ import WebPages
         ($0.name, $0.team, $0.displayName) = ("support", "support", "Support")
         ($0.offerTime, $0.absentTime, $0.remindAfter, $0.silenceAfter) = ("1m", "30m", "3d", "7d")
         ($0.hours, $0.signature) = ("mon-fri 8:00-12:00 13:00-17:00", "Support")
-        $0.serviceLevels = ["urgent first-answer 90s", "solution 2d"]
+        $0[.sla] = "urgent first_response 90s, resolution 2d"
         $0.holidays = ["none"]
     }
 
@@ -142,11 +142,12 @@ import WebPages
     @Test func targetsAreShownInHoursAndKeepTheirNeighbours() {
         let editor = slas.editor(of: support)
         let form = editor.form(.english)
-        #expect([form["sla.all.solution"], form["sla.all.solution.unit"]] == ["48", "h"])
-        let entry = submit(["sla.low.next-answer": "8", "sla.all.solution": ""], to: editor).entry
+        #expect([form["sla.all.resolution"], form["sla.all.resolution.unit"]] == ["48", "h"])
+        let entry = submit(["sla.low.next_response": "8", "sla.all.resolution": ""], to: editor)
+            .entry
         #expect(
             entry
-                == support { $0.serviceLevels = ["urgent first-answer 90s", "low next-answer 8h"] }
+                == support { $0[.sla] = "urgent first_response 90s, low next_response 8h" }
         )
     }
 
@@ -164,8 +165,8 @@ import WebPages
         refuse(hours.editor(of: support), "hours.mon.0.to", "07:00")
         refuse(hours.editor(of: support), "hours.mon.1.from", "11:00")
         refuse(hours.editor(of: support), "holidays.0", "2027-02-29")
-        refuse(slas.editor(of: support), "sla.all.solution", "1.5")
-        refuse(slas.editor(of: support), "sla.all.solution", "2161")
+        refuse(slas.editor(of: support), "sla.all.resolution", "1.5")
+        refuse(slas.editor(of: support), "sla.all.resolution", "2161")
         refuse(queues.editor(of: support), "addresses", "help@example.com\nhelp")
         refuse(queues.editor(of: support), "name", " ")
         refuse(queues.editor(of: nil), "name", "SUPPORT")

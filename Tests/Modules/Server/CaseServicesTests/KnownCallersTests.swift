@@ -55,7 +55,7 @@ import Testing
                 at: at(200),
                 by: nil,
                 scope: nil,
-                command: .removeTeam(TeamID("nobody"))
+                command: .remove(TeamID("nobody"))
             ),
             index: LogIndex(1),
             term: Term(1)

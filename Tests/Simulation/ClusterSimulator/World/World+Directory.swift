@@ -15,7 +15,7 @@ extension World {
         if options.givesCasesOut {
             // First give the queue a short timeout for accepting an offered case. The default
             // timeout would outlast the simulation.
-            change(.putQueue(Conversation.shortOffers)) { [unowned self] in
+            change(.put(Conversation.shortOffers)) { [unowned self] in
                 for entry in Conversation.staff {
                     change(.putPrincipal(entry)) { [unowned self] in
                         comeIn(entry.id)

@@ -3,7 +3,7 @@ import CommonMark
 import Translations
 import WebPages
 
-/// Converts between a stored text, such as `first-answer 4h`, and the inputs that people fill in.
+/// Converts between a stored text, such as `first_response 4h`, and the inputs that people fill in.
 ///
 /// A control's inputs are named `name` or `name.PART`. A list is stored as the audit log writes it:
 /// see `String.items`.

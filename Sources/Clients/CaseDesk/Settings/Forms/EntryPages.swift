@@ -113,7 +113,7 @@ extension EntryPages {
             }
         }
         routes.post("/remove") { calls, form in try await Self.remove(form, calls) }
-        routes.post("/restore") { calls, form in try await calls.restore(Entry.auditSubject, form) }
+        routes.post("/restore") { calls, form in try await calls.restore(Entry.subject, form) }
     }
 
     /// The page of the entry that the URL names.
@@ -130,7 +130,7 @@ extension EntryPages {
     {
         let name = calls.query["name"]
         let error = try await DeskRoutes.failure {
-            try await Entry.remove(name, calls.client, calls.options(key: form["key"]))
+            try await Entry.remove(name, on: calls.client, options: calls.options(key: form["key"]))
         }
         guard let error else { return .redirect(to: calls.url(nil, ["removed": name])) }
         let pages = try await load(calls)
@@ -144,14 +144,14 @@ extension EntryPages {
     private static func removalNotice(_ calls: SettingsCalls) async throws -> HTML {
         guard let name = calls.query.given("removed") else { return .nothing }
         var change = DirectoryChange()
-        (change.subject, change.name) = (Entry.auditSubject, name)
+        (change.subject, change.name) = (Entry.subject, name)
         // The audit log has the display name. Supervisors can't read it, and their entries have none.
         if !calls.section.isForSupervisors {
             let recent = try await calls.directory.changes(
                 pageSize: recentChangesMax,
                 options: calls.options
             ).changes
-            let newest = recent.first { $0.subject == Entry.auditSubject && $0.name == name }
+            let newest = recent.first { $0.subject == Entry.subject && $0.name == name }
             guard let newest, newest.removed else { return .nothing }
             change = newest
         }
@@ -166,7 +166,7 @@ extension EntryPages {
 
     static var entryAudit: AuditWords {
         AuditWords(
-            subject: Entry.auditSubject,
+            subject: Entry.subject,
             sentence: { Self.sentence($0) },
             details: { calls in
                 let pages = try await Self.load(calls)

@@ -71,7 +71,7 @@ extension Property {
             name: "name",
             label: t("Name"),
             control: TextControl(isRequired: true),
-            apiNames: ["display_name", "title"],
+            apiNames: ["display_name"],
             read: read,
             write: write
         )

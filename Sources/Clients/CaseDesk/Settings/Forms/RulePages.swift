@@ -78,7 +78,7 @@ extension RulePages {
 
     static var audit: [AuditWords] {
         let queue = AuditWords(
-            subject: Queue.auditSubject,
+            subject: Queue.subject,
             sentence: { _ in nil },
             details: {
                 AuditWords.Details(labels: try await Self.load($0).editor(of: Queue()).auditLabels)

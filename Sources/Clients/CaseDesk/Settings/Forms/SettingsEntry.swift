@@ -1,33 +1,19 @@
 import CaseClient
 import Foundation
 
-/// A kind of thing that a section lists, adds and removes. No kind has a default for its calls, so
-/// none can act on another kind.
-protocol SettingsEntry: Equatable, Sendable {
-    /// The protocol's name for the kind.
-    static var auditSubject: String { get }
+/// A kind of thing that a section lists, adds and removes.
+protocol SettingsEntry: DirectoryResource {
     /// False if the audit log keeps too little to undo a removal.
     static var isRestorable: Bool { get }
 
-    var name: String { get set }
-
     /// Returns the name under which a new entry is stored.
     func identifier(avoiding taken: Set<String>) -> String
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws
-    /// Returns the entry as it is stored under a new name, while `old` still exists.
-    func renamed(from old: Self) -> Self
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws
 }
 
 extension SettingsEntry {
     static var isRestorable: Bool { true }
 
     func identifier(avoiding taken: Set<String>) -> String { name }
-    func renamed(from old: Self) -> Self { self }
 }
 
 extension SettingsCalls {
@@ -42,7 +28,7 @@ extension SettingsCalls {
         while true {
             named.name = entry.identifier(avoiding: taken)
             do {
-                try await named.put(if: .isNew, self)
+                try await named.put(if: .isNew, renaming: "", on: client, options: options)
                 return named
             } catch let error as CaseClientError {
                 let isTaken =
@@ -60,9 +46,8 @@ extension SettingsCalls {
         if condition: DirectoryCondition
     ) async throws {
         guard new != old else { return }
-        guard new.name != old.name else { return try await new.put(if: condition, self) }
-        try await new.renamed(from: old).put(if: condition, self)
-        try await Entry.remove(old.name, client, options)
+        let oldName = new.name == old.name ? "" : old.name
+        try await new.put(if: condition, renaming: oldName, on: client, options: options)
     }
 
     /// Converts a display name to an unused identifier: `Kundtjänst Syd` becomes `kundtjanst-syd`.

@@ -199,7 +199,7 @@ struct DirectoryView: DirectoryLookup {
     }
 
     func customField(named name: String) -> CustomField? {
-        version.state.item(CustomFieldRecord.self, named: name)?.definition
+        version.state.item(CustomField.self, named: name)
     }
 
     func agentFacts(named name: String) -> AgentFacts? {

@@ -70,20 +70,22 @@ struct DeskService: Sendable {
         page.waiting = zip(queues, try await counts.dropFirst(request.counts.count)).map { pair in
             .with { ($0.queue, $0.count) = pair }
         }
-        let all = try DirectoryService.Page(after: "", size: UInt32(DirectoryService.pageSizeMax))
-        page.queues = all.items(WorkQueue.self, of: state, into: \.queues)
+        page.queues = try ItemPage(firstOf: DirectoryMethods.listQueues.path)
+            .items(WorkQueue.self, of: state, into: \.queues)
         page.hasTargets = state.queues.contains { !state.rules(of: $0).service.levels.isEmpty }
         if request.principals, request.isUpdate {
             let names = page.names.union(request.lists.map(\.owner))
             page.principals.principals = directory.principals(state, named: names)
         } else if request.principals {
-            page.principals = directory.principals(state, all, isManager: isSupervisor)
+            let people = try ItemPage(firstOf: DirectoryMethods.listPrincipals.path)
+            page.principals = directory.principals(state, people, actor)
         }
         if page.opened != nil {
             if !request.isUpdate {
-                page.replies = all.items(CannedReply.self, of: state, into: \.replies)
+                page.replies = try ItemPage(firstOf: DirectoryMethods.listSavedReplies.path)
+                    .items(SavedReply.self, of: state, into: \.replies)
             }
-            page.fields = state.all(CustomFieldRecord.self).map(\.definition)
+            page.fields = state.all(CustomField.self).sorted { $0.sortKey < $1.sortKey }
             page.aids = .with {
                 $0.hasArticles = state.articleCount > 0
                 $0.hasLanguageModel = state.settings.languageModel.isSet

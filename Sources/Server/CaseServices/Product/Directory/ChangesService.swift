@@ -67,14 +67,17 @@ struct ChangesService: Sendable {
     @Sendable
     private func restore(_ request: RestoreRequest, _ reply: MessageReply<DirectoryReceipt>) {
         context.answering(reply) { actor throws(WireError) in
-            if actor.role != .supervisor || !["reply", "trigger"].contains(request.subject) {
+            let restorable = DirectoryChangeRecord.Subject.allCases.compactMap {
+                $0.itemType?.directoryKind
+            }
+            .filter { $0.isRestorable }
+            let kind = restorable.first { $0.subject.label == request.subject }
+            if actor.role != .supervisor || kind?.editors.contains(.supervisor) != true {
                 try context.requireAdmin(actor)
             }
-            guard let subject = DirectoryChangeRecord.Subject(restorable: request.subject) else {
-                throw WireError.invalid(
-                    "subject",
-                    "must be team, queue, reply, widget, field, trigger or principal"
-                )
+            guard let subject = kind?.subject else {
+                let labels = restorable.map { $0.subject.label }.joined(separator: ", ")
+                throw WireError.invalid("subject", "must be one of \(labels)")
             }
             let scope = try context.scope(actor, DirectoryMethods.restore.path, request)
             context.readDirectoryStore {
@@ -86,7 +89,8 @@ struct ChangesService: Sendable {
                     context.proposeSystem(command, by: actor, scope: scope, condition: .wasRemoved)
                     { result in
                         Task {
-                            if case .success = result, case .putQueue(let queue) = command {
+                            if case .success = result, case .putItem(.queue(let queue), _) = command
+                            {
                                 await directory.notifyShards(of: queue, before: nil)
                             }
                             reply.answer(result) { DirectoryReceipt($0) }
@@ -109,18 +113,9 @@ struct ChangesService: Sendable {
             let removal = page.first {
                 $0.subject == subject && $0.isRemoval && $0.name.hasSameBytes(as: name)
             }
-            switch try removal?.content.before {
-            case .team(let team): return .putTeam(team)
-            case .queue(let queue): return .putQueue(queue)
-            case .reply(let reply): return .putReply(reply)
-            case .trigger(let trigger): return .putTrigger(trigger)
-            case .field(let field): return .putField(field)
-            case .widget(var widget):
-                // The audit log has no secrets, so the widget comes back without its signing key.
-                widget.keyMadeAt = .zero
-                return .putWidget(widget)
-            case .principal(let entry): return .putPrincipal(entry)
-            default: break
+            if let row = try removal?.content.before {
+                if case .principal(let entry) = row { return .putPrincipal(entry) }
+                return .putItem(row, renameFrom: "")
             }
             guard let last = page.last, removal == nil else {
                 throw WireError(
@@ -136,12 +131,6 @@ struct ChangesService: Sendable {
 }
 
 extension DirectoryChangeRecord.Subject {
-    fileprivate init?(restorable label: String) {
-        let restorable = [Self.team, .queue, .reply, .widget, .field, .trigger, .principal]
-        guard let found = restorable.first(where: { $0.label == label }) else { return nil }
-        self = found
-    }
-
     fileprivate var word: String { self == .member ? "node" : label }
 }
 
@@ -208,12 +197,10 @@ extension SystemRecord {
             ].filter { !$0.value.isEmpty }
         case .queue(let queue):
             // Reflection can't tell a rule that is turned off from one that is the company's.
-            queue.message.values.merging(
+            queue.message.values.filter { $0.key != "no_sla" }.merging(
                 queue.overrides.rules.map { ($0.field, queue.overrides[$0]) }
             ) { $1 }
         case .view(let record): record.view.values
-        case .reply(let reply):
-            reply.message.values.merging(reply.steps?.values ?? [:]) { $1 }
         default: (item as? any PublishedItem)?.message.values ?? [:]
         }
     }

@@ -3,15 +3,6 @@ import CaseCoordinator
 import CaseDirectory
 import Primitives
 
-extension KeyedRequest {
-    /// The precondition that the directory must meet for this request, if any.
-    var condition: SystemCondition? {
-        guard let put = self as? any PutRequest else { return nil }
-        if put.onlyNew { return .isNew }
-        return put.directoryVersion == 0 ? nil : .directoryVersion(put.directoryVersion)
-    }
-}
-
 extension Principal {
     /// Converts a directory entry to its protobuf message, adding the principal's presence and
     /// whether they accept cases.
@@ -47,31 +38,8 @@ extension Principal {
     }
 }
 
-extension CannedReply: PublishedItem {
-    var message: SavedReply {
-        .with { ($0.name, $0.text, $0.steps) = (name, text, steps ?? MacroSteps()) }
-    }
-}
-
-extension CustomFieldRecord: PublishedItem {
-    init(_ field: CustomField) {
-        self.init(
-            name: field.name,
-            title: field.displayName,
-            kind: field.kind,
-            choices: field.choices,
-            position: field.position
-        )
-    }
-
-    var definition: CustomField {
-        .with {
-            ($0.name, $0.displayName, $0.kind) = (name, title, kind)
-            ($0.choices, $0.position) = (choices, position)
-        }
-    }
-
-    var message: CustomField { definition }
+extension CustomField {
+    var sortKey: String { sortKey(at: position) }
 }
 
 extension TeamRecord: PublishedItem {
@@ -93,7 +61,7 @@ extension MailboxRecord: PublishedItem {
 }
 
 extension MailProviderRecord: PublishedItem {
-    var message: MailProvider { MailProvider(self) }
+    var message: MailProvider { definition }
 }
 
 extension Queue {

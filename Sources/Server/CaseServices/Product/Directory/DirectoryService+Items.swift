@@ -10,29 +10,44 @@ import ShardRuntime
 protocol PublishedItem: DirectoryItem {
     associatedtype Message: CallMessage
     var message: Message { get }
+    /// Unique within the kind. Lists are ordered by its bytes. The default is the name.
+    var sortKey: String { get }
+}
+
+extension PublishedItem {
+    var sortKey: String { name }
+
+    /// The `sortKey` of a kind that is listed by position, and then by name.
+    func sortKey(at position: UInt32) -> String { "\(UInt64(position) + 10_000_000_000) \(name)" }
 }
 
 /// Registers the calls that put, remove and list a kind of item.
 extension DirectoryService {
-    /// Serves a call whose request has the item in `field`.
-    func put<Request: KeyedRequest, Message: CallMessage & Equatable>(
+    /// Serves a Put whose message `convert` turns into the item that is stored.
+    func put<Request: PutRequest & KeyedRequest, Item: DirectoryItem>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<Request, DirectoryReceipt>,
-        _ field: String,
-        _ message: any KeyPath<Request, Message> & Sendable,
-        _ command: @escaping @Sendable (Message) throws(WireError) -> SystemCommand
+        _ convert: @escaping @Sendable (Request.Item) throws(WireError) -> Item
     ) {
         context.change(&router, method) { request, _ throws(WireError) in
-            let message = request[keyPath: message]
-            guard message != Message() else { throw .invalid(field, "is required") }
-            return SystemChange(command: try command(message), answer: DirectoryReceipt.init)
+            let item = try convert(try request.requiredItem())
+            let command = SystemCommand.put(item, renaming: request.renameFrom)
+            return SystemChange(command: command, answer: DirectoryReceipt.init)
         }
     }
 
     func remove(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<NameRequest, DirectoryReceipt>,
-        _ command: @escaping @Sendable (_ name: String) -> SystemCommand
+        _ subject: DirectoryChangeRecord.Subject
+    ) {
+        remove(&router, method) { SystemCommand.remove(subject, $0) }
+    }
+
+    func remove(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<NameRequest, DirectoryReceipt>,
+        command: @escaping @Sendable (_ name: String) -> SystemCommand
     ) {
         context.change(&router, method) { request, _ throws(WireError) in
             let name = try named(request.name, "name")
@@ -44,80 +59,59 @@ extension DirectoryService {
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<ListDirectoryRequest, Response>,
         _ type: Item.Type,
-        into entries: any WritableKeyPath<Response, [Item.Message]> & Sendable
+        into entries: any WritableKeyPath<Response, [Item.Message]> & Sendable,
+        onlyForManagers: Bool = false
     ) {
-        list(&router, method) { state, page, _ in page.items(type, of: state, into: entries) }
+        list(&router, method, onlyForManagers: onlyForManagers) { state, page, _ in
+            page.items(Item.self, of: state, into: entries)
+        }
     }
 
+    /// Serves a list. Everybody who works on cases may read it, in order to choose where to transfer
+    /// one. With `onlyForManagers`, only admins and supervisors may.
     func list<Response: DirectoryPage>(
         _ router: inout RPCRouter,
         _ method: ProtocolMethod<ListDirectoryRequest, Response>,
-        _ build: @escaping @Sendable (SystemState, Page, _ isManager: Bool) -> Response
+        onlyForManagers: Bool = false,
+        build: @escaping @Sendable (SystemState, ItemPage, Actor) -> Response
     ) {
-        // All staff may list the directory, in order to choose where to transfer a case. Only
-        // admins and supervisors may see tokens and other people's addresses.
-        let isForStaff = method.path != DirectoryMethods.listTokens.path
         context.lookUp(&router, method) { request, actor throws(WireError) in
-            let isManager = context.isAdmin(actor) || actor.role == .supervisor
-            guard isManager || isForStaff && actor.role.readsCases else {
+            guard isManager(actor) || !onlyForManagers && actor.role.readsCases else {
                 throw WireError.forbidden(actor.role, needs: "an admin or a supervisor")
             }
-            let page = try Page(after: request.after, size: request.pageSize)
-            return { state in
-                var response = build(state, page, isManager)
-                response.directoryVersion = state.directoryVersion
-                return response
-            }
+            let page = try ItemPage(method.path, request)
+            return { state in build(state, page, actor) }
         }
     }
 
-    /// The pagination parameters of a directory list.
-    struct Page: Sendable {
-        let after: String
-        let size: Int
+    func isManager(_ actor: Actor) -> Bool { actor.role == .supervisor || context.isAdmin(actor) }
+}
 
-        init(after: String, size: UInt32) throws(WireError) {
-            guard size <= DirectoryService.pageSizeMax else {
-                throw WireError.invalid(
-                    "page_size",
-                    "must be at most \(DirectoryService.pageSizeMax)"
-                )
-            }
-            self.after = after
-            self.size = size == 0 ? DirectoryService.pageSizeDefault : Int(size)
-        }
-
-        /// Builds a response with this page's items, converted by `render`. Sets `more` if further
-        /// items follow.
-        func cut<Item, Entry: CallMessage, Response: DirectoryPage>(
-            _ items: [Item],
-            into entries: WritableKeyPath<Response, [Entry]>,
-            name: (Item) -> String,
-            _ render: (Item) -> Entry
-        ) -> Response {
-            let rest =
-                after.isEmpty
-                ? items[...]
-                : items.drop { !after.utf8.lexicographicallyPrecedes(name($0).utf8) }
-            var budget = PageBudget(itemsMax: size)
-            var response = Response()
-            for item in rest {
-                let entry = render(item)
-                guard budget.take(entry.encodedBytes.count) else {
-                    response.more = true
-                    break
-                }
-                response[keyPath: entries].append(entry)
-            }
-            return response
-        }
-
-        func items<Item: PublishedItem, Response: DirectoryPage>(
-            _ type: Item.Type,
-            of state: SystemState,
-            into entries: WritableKeyPath<Response, [Item.Message]>
-        ) -> Response {
-            cut(state.all(type), into: entries, name: \.name) { $0.message }
-        }
+extension PutRequest {
+    /// Returns the item, or throws if the request has none.
+    func requiredItem() throws(WireError) -> Item {
+        guard item != Item() else { throw .invalid(Self.itemField, "is required") }
+        return item
     }
+
+    /// The precondition that the directory must meet for this request, if any.
+    var precondition: SystemCondition? {
+        if createOnly { return .isNew }
+        return directoryVersion == 0 ? nil : .directoryVersion(directoryVersion)
+    }
+
+    /// Checks `rename_from` for a kind whose command can't carry it, and which keeps its names.
+    func checkRename(to new: some DirectoryItem, in state: SystemState) throws(WireError) {
+        guard renameFrom.isEmpty || !createOnly else {
+            throw .invalid("rename_from", "can't go with create_only")
+        }
+        do throws(SystemRefusal) {
+            try state.renamed(from: renameFrom, to: new)
+        } catch { throw WireError(error) }
+    }
+}
+
+extension KeyedRequest {
+    /// The precondition of a Put. Nil for other requests.
+    var condition: SystemCondition? { (self as? any PutRequest)?.precondition }
 }

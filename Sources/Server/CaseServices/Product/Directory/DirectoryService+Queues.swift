@@ -7,9 +7,7 @@ import ShardRuntime
 
 /// Puts and removes queues. Unlike other items, they also concern the shards.
 extension DirectoryService {
-    private func command(_ request: PutQueueRequest) throws(WireError) -> SystemCommand {
-        guard request.queue != .init() else { throw WireError.invalid("queue", "is required") }
-        let found = request.queue
+    private func record(of found: Queue) throws(WireError) -> WorkQueue {
         var recipients: [String] = []
         for (position, address) in found.addresses.enumerated() {
             guard let uri = ContactURI.typed(address, countryCode: countryCode) else {
@@ -31,28 +29,27 @@ extension DirectoryService {
             throw WireError.invalid("queue.absent_time", "must be like 30m or 2h")
         }
         try EmailNames.check(found.signature, field: "queue.signature")
-        return .putQueue(
-            WorkQueue(
-                id: QueueID(try named(found.name, "queue.name")),
-                title: found.displayName,
-                team: TeamID(try named(found.team, "queue.team")),
-                recipients: recipients,
-                requiredSkills: found.skills,
-                aiSendsUnseen: found.aiSendsUnseen,
-                isAIFirst: found.aiFirst,
-                offerTime: offerTime,
-                keepsOpen: found.keepOpen,
-                signature: found.signature,
-                overrides: try overrides(of: found),
-                absentTime: absentTime,
-                helpers: found.helpers.map { PrincipalID($0) },
-                hasAssistant: found.aiAgent,
-                assignsChatsOnly: found.chatsOnly
-            )
+        return WorkQueue(
+            id: QueueID(try named(found.name, "queue.name")),
+            title: found.displayName,
+            team: TeamID(try named(found.team, "queue.team")),
+            recipients: recipients,
+            requiredSkills: found.skills,
+            aiSendsUnseen: found.aiSendsUnseen,
+            isAIFirst: found.aiFirst,
+            offerTime: offerTime,
+            keepsOpen: found.keepOpen,
+            signature: found.signature,
+            overrides: try overrides(of: found),
+            absentTime: absentTime,
+            helpers: found.helpers.map { PrincipalID($0) },
+            hasAssistant: found.aiAgent,
+            assignsChatsOnly: found.chatsOnly
         )
     }
 
     private func overrides(of queue: Queue) throws(WireError) -> RuleOverrides {
+        try checkTargets(of: queue)
         let given = QueueRule.allCases.map { NamedValue($0.rawValue, queue[$0]) }
         let pairs = try ServiceRules.checked(given, now: context.clock.now()) {
             "queue.\($0.field)"
@@ -60,6 +57,17 @@ extension DirectoryService {
         do throws(SystemRefusal) {
             return try RuleOverrides(pairs)
         } catch { throw WireError(error) }
+    }
+
+    private func checkTargets(of queue: Queue) throws(WireError) {
+        guard !queue.noSla || queue.slaTargets.isEmpty else {
+            throw .invalid("queue.no_sla", "must be false if there are sla_targets")
+        }
+        for (position, target) in queue.slaTargets.enumerated() where ServiceLevel(target) == nil {
+            let field = "queue.sla_targets[\(position)]"
+            guard target.metric != nil else { throw .invalid("\(field).metric", "is required") }
+            throw .invalid("\(field).within", "takes 1s to 90d, as 30m or 4h")
+        }
     }
 
     /// How long a queue stays closed to new cases if its removal is never completed.
@@ -71,16 +79,15 @@ extension DirectoryService {
         _ request: PutQueueRequest,
         _ actor: Actor
     ) async throws -> DirectoryReceipt {
-        let command = try self.command(request)
-        let id = QueueID(request.queue.name)
-        let known = context.system.machine.state.queue(id)
+        let queue = try record(of: try request.requiredItem())
+        let known = context.system.machine.state.queue(queue.id)
         let receipt = try await propose(
-            command,
+            .put(queue, renaming: request.renameFrom),
             request,
             by: actor,
             method: DirectoryMethods.putQueue.path
         )
-        if case .putQueue(let queue) = command { await notifyShards(of: queue, before: known) }
+        await notifyShards(of: queue, before: known)
         return receipt
     }
 
@@ -103,7 +110,7 @@ extension DirectoryService {
         _ actor: Actor
     ) async throws -> DirectoryReceipt {
         let id = QueueID(try named(request.name, "name"))
-        let command = SystemCommand.removeQueue(id)
+        let command = SystemCommand.remove(id)
         if let refusal = context.system.machine.state.refusal(of: command, by: actor.id) {
             throw WireError(refusal)
         }
@@ -112,7 +119,7 @@ extension DirectoryService {
             guard count == 0 else {
                 let cases = count == 1 ? "a case that has" : "\(count) cases that have"
                 throw WireError(
-                    .inUse(field: "queue", id: "queue \(id)", by: "\(cases) not ended")
+                    .inUse(field: "name", id: "queue \(id)", by: "\(cases) not ended")
                 )
             }
         } catch {

@@ -10,12 +10,10 @@ extension DirectoryService {
     func registerViews(in router: inout RPCRouter) {
         context.change(&router, DirectoryMethods.putView) { request, actor throws(WireError) in
             let view = ViewRecord(request.view, by: actor)
-            var change = SystemChange(
-                command: .putView(view, replaces: request.replaces),
+            return SystemChange(
+                command: .putView(view, renameFrom: request.renameFrom),
                 answer: DirectoryReceipt.init
             )
-            if request.onlyNew { change.condition = .isNew }
-            return change
         }
         context.change(&router, DirectoryMethods.removeView) { request, actor throws(WireError) in
             let view = SavedView(name: try named(request.name, "name"), shared: request.shared)
@@ -24,9 +22,19 @@ extension DirectoryService {
                 answer: DirectoryReceipt.init
             )
         }
-        context.lookUp(&router, DirectoryMethods.listViews) { _, actor throws(WireError) in
+        context.lookUp(&router, DirectoryMethods.listViews) { request, actor throws(WireError) in
             guard actor.role.hasViews else { throw .forbidden(actor.role, needs: "staff") }
-            return { state in .with { $0.views = state.views(for: actor.id) } }
+            let page = try ItemPage(DirectoryMethods.listViews.path, request)
+            return { state in
+                page.cut(
+                    state.views(for: actor.id),
+                    of: state,
+                    into: \ListViewsResponse.views,
+                    name: { $0.name },
+                    key: { ($0.shared ? "shared " : "own ") + $0.name },
+                    render: { $0 }
+                )
+            }
         }
     }
 }

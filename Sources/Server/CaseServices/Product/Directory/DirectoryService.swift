@@ -10,10 +10,6 @@ import RPCServer
 /// change is a system group command.
 struct DirectoryService: Sendable {
     static let name = "casecluster.v1.Directory"
-    /// The default number of entries per page.
-    static let pageSizeDefault = 100
-    /// The maximum number of entries per page.
-    static let pageSizeMax = 500
     /// The default lifetime of a single-use sign-in token.
     private static let signInLifetime = "7d"
 
@@ -21,24 +17,14 @@ struct DirectoryService: Sendable {
     let assignments: Assignments
 
     func register(in router: inout RPCRouter) {
-        put(&router, DirectoryMethods.putPrincipal, "principal", \.principal, putPrincipal)
-        remove(&router, DirectoryMethods.removePrincipal) { .removePrincipal(PrincipalID($0)) }
-        put(&router, DirectoryMethods.putTeam, "team", \.team) { team throws(WireError) in
-            .putTeam(
-                TeamRecord(id: TeamID(try named(team.name, "team.name")), title: team.displayName)
-            )
-        }
-        remove(&router, DirectoryMethods.removeTeam) { .removeTeam(TeamID($0)) }
-        put(&router, DirectoryMethods.putReply, "reply", \.reply) {
-            .putReply(
-                CannedReply(name: $0.name, text: $0.text, steps: $0.steps.isEmpty ? nil : $0.steps)
-            )
-        }
+        registerServedItems(in: &router)
         registerViews(in: &router)
-        put(&router, DirectoryMethods.putField, "field", \.field) {
-            .putField(CustomFieldRecord($0))
+        context.change(&router, DirectoryMethods.putPrincipal, putPrincipal)
+        remove(&router, DirectoryMethods.removePrincipal) { .removePrincipal(PrincipalID($0)) }
+        put(&router, DirectoryMethods.putTeam) { (team: Team) throws(WireError) -> TeamRecord in
+            TeamRecord(id: TeamID(try named(team.name, "team.name")), title: team.displayName)
         }
-        remove(&router, DirectoryMethods.removeField) { .removeField($0) }
+        remove(&router, DirectoryMethods.removeTeam, .team)
         context.serve(&router, DirectoryMethods.putQueue, putQueue)
         context.serve(&router, DirectoryMethods.removeQueue, removeQueue)
         remove(&router, DirectoryMethods.revokeToken) { .revokeToken($0) }
@@ -107,13 +93,17 @@ struct DirectoryService: Sendable {
                 assignments.board { reply.answer($0) { BoardResponse($0) } }
             }
         }
-        list(&router, DirectoryMethods.listPrincipals, principals)
+        list(&router, DirectoryMethods.listPrincipals, build: principals)
         list(&router, DirectoryMethods.listTeams, TeamRecord.self, into: \.teams)
         list(&router, DirectoryMethods.listQueues, WorkQueue.self, into: \.queues)
-        list(&router, DirectoryMethods.listReplies, CannedReply.self, into: \.replies)
-        list(&router, DirectoryMethods.listFields, CustomFieldRecord.self, into: \.fields)
-        list(&router, DirectoryMethods.listTokens) { state, page, _ in
-            page.cut(state.tokens, into: \.tokens, name: { $0.id }, Token.init)
+        list(&router, DirectoryMethods.listTokens, onlyForManagers: true) { state, page, _ in
+            page.cut(
+                state.tokens,
+                of: state,
+                into: \.tokens,
+                name: { $0.id },
+                render: { Token($0) }
+            )
         }
     }
 
@@ -133,22 +123,29 @@ struct DirectoryService: Sendable {
     ) throws(WireError) -> SystemChange<DirectoryReceipt> {
         let type = MailFile.viewableType(of: request.content) ?? ""
         let logo = LogoRecord(mediaType: type, content: request.content)
-        let command: SystemCommand = request.content.isEmpty ? .removeLogo : .putLogo(logo)
+        let command: SystemCommand = request.content.isEmpty ? .removeLogo : .put(logo)
         return SystemChange(command: command) { DirectoryReceipt($0) }
     }
 
-    /// A page of people. Only managers see customers and contact details.
+    /// A page of people. Only managers see customers and contact details. An integration also sees
+    /// the staff's email addresses, by which it finds them in another system.
     @Sendable func principals(
         _ state: SystemState,
-        _ page: Page,
-        isManager: Bool
+        _ page: ItemPage,
+        _ actor: Actor
     ) -> ListPrincipalsResponse {
-        let known =
-            isManager
-            ? state.principals : state.principals.filter(\.role.isStaff).map(\.asColleague)
-        return page.cut(known, into: \.principals, name: \.name) {
-            Principal($0, state, context.presence)
-        }
+        let seesAll = isManager(actor)
+        return page.cut(
+            seesAll ? state.principals : state.principals.filter(\.role.isStaff),
+            of: state,
+            into: \.principals,
+            name: { $0.name },
+            render: { entry in
+                var shown = Principal(seesAll ? entry : entry.asColleague, state, context.presence)
+                if actor.role == .integration { shown.email = entry.email }
+                return shown
+            }
+        )
     }
 
     /// Returns the staff with one of `names`, and just enough others to show which teams have further
@@ -169,7 +166,19 @@ struct DirectoryService: Sendable {
     }
 
     @Sendable
-    private func putPrincipal(_ found: Principal) throws(WireError) -> SystemCommand {
+    private func putPrincipal(
+        _ request: PutPrincipalRequest,
+        _ actor: Actor
+    ) throws(WireError) -> SystemChange<DirectoryReceipt> {
+        let entry = try self.entry(for: try request.requiredItem())
+        // The command refuses everybody else, who must not learn which names exist.
+        if context.isAdmin(actor) {
+            try request.checkRename(to: entry, in: context.system.machine.state)
+        }
+        return SystemChange(command: .putPrincipal(entry), answer: DirectoryReceipt.init)
+    }
+
+    private func entry(for found: Principal) throws(WireError) -> DirectoryEntry {
         guard let role = found.role else { throw .invalid("principal.role", "is required") }
         var contacts: [String] = []
         for (position, address) in found.addresses.enumerated() {
@@ -189,24 +198,22 @@ struct DirectoryService: Sendable {
             contacts.append(uri)
         }
         try EmailNames.check(found.signature, field: "principal.signature")
-        return .putPrincipal(
-            DirectoryEntry(
-                id: PrincipalID(try named(found.name, "principal.name")),
-                role: role,
-                title: found.displayName,
-                teams: found.teams.map { TeamID($0) },
-                queues: found.queues.map { QueueID($0) },
-                contacts: contacts,
-                skills: found.skills,
-                caseMaximum: found.maximum,
-                hasAdminPermission: found.admin,
-                email: found.email,
-                phones: role == .requester
-                    ? [] : found.phones.map { CallParty($0, countryCode: countryCode).text },
-                hasEmailNotifications: found.emailNotifications,
-                language: try knownLanguage(found.language, field: "principal.language"),
-                signature: found.signature
-            )
+        return DirectoryEntry(
+            id: PrincipalID(try named(found.name, "principal.name")),
+            role: role,
+            title: found.displayName,
+            teams: found.teams.map { TeamID($0) },
+            queues: found.queues.map { QueueID($0) },
+            contacts: contacts,
+            skills: found.skills,
+            caseMaximum: found.maximum,
+            hasAdminPermission: found.admin,
+            email: found.email,
+            phones: role == .requester
+                ? [] : found.phones.map { CallParty($0, countryCode: countryCode).text },
+            hasEmailNotifications: found.emailNotifications,
+            language: try knownLanguage(found.language, field: "principal.language"),
+            signature: found.signature
         )
     }
 

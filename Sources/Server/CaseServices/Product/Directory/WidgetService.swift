@@ -15,18 +15,8 @@ struct WidgetService: Sendable {
     private var context: ServiceContext { directory.context }
 
     func register(in router: inout RPCRouter) {
-        directory.put(&router, DirectoryMethods.putWidget, "widget", \.widget) {
-            .putWidget(
-                WidgetRecord(
-                    name: $0.name,
-                    queue: QueueID($0.queue),
-                    sites: $0.sites,
-                    greeting: $0.greeting,
-                    privacyLink: $0.privacyLink
-                )
-            )
-        }
-        directory.remove(&router, DirectoryMethods.removeWidget) { .removeWidget($0) }
+        directory.put(&router, DirectoryMethods.putWidget) { WidgetRecord($0) }
+        directory.remove(&router, DirectoryMethods.removeWidget, .widget)
         directory.list(&router, DirectoryMethods.listWidgets, WidgetRecord.self, into: \.widgets)
         context.serveAdmin(&router, DirectoryMethods.newSigningKey, newSigningKey)
     }
@@ -40,13 +30,12 @@ struct WidgetService: Sendable {
             throw WireError(SystemRefusal.notFound(field: "widget", id: request.widget))
         }
         let key = Hex.encode(ServiceContext.randomBytes(Self.signingKeyBytes))
-        (widget.signingKey, widget.keyMadeAt) = (
-            try context.secretKeys.seal(key), context.clock.now()
-        )
+        widget.signingKey = try context.secretKeys.seal(key)
+        widget.definition.keyMadeAtMs = context.clock.now().rawValue
         _ = try await withCheckedThrowingContinuation { continuation in
             // The condition keeps this copy of the widget from undoing another admin's change.
             context.proposeSystem(
-                .putWidget(widget),
+                .put(widget),
                 by: actor,
                 scope: nil,
                 condition: .directoryVersion(state.directoryVersion)
@@ -57,11 +46,5 @@ struct WidgetService: Sendable {
 }
 
 extension WidgetRecord: PublishedItem {
-    var message: Widget {
-        .with {
-            ($0.name, $0.queue, $0.sites) = (name, queue.rawValue, sites)
-            ($0.greeting, $0.privacyLink) = (greeting, privacyLink)
-            $0.keyMadeAtMs = keyMadeAt.rawValue
-        }
-    }
+    var message: Widget { definition }
 }

@@ -24,12 +24,9 @@ struct ArticleService: Sendable {
         read(&router, KnowledgeMethods.list, Self.list)
         read(&router, KnowledgeMethods.versions, Self.versions)
         context.change(&router, KnowledgeMethods.put) { request, _ throws(WireError) in
-            guard request.article != Article() else { throw .invalid("article", "is required") }
-            return SystemChange(
-                command: .putArticle(ArticleRecord(request.article)),
-                condition: request.onlyNew ? .isNew : nil,
-                answer: ArticleReceipt.init
-            )
+            let article = ArticleRecord(try request.requiredItem())
+            let command = SystemCommand.put(article, renaming: request.renameFrom)
+            return SystemChange(command: command, answer: ArticleReceipt.init)
         }
         context.change(&router, KnowledgeMethods.addQuestion) { request, _ throws(WireError) in
             SystemChange(
@@ -39,7 +36,7 @@ struct ArticleService: Sendable {
         }
         context.change(&router, KnowledgeMethods.remove) { request, _ throws(WireError) in
             SystemChange(
-                command: .removeArticle(try named(request.name, "name")),
+                command: .remove(.article, try named(request.name, "name")),
                 answer: DirectoryReceipt.init
             )
         }
@@ -112,12 +109,21 @@ struct ArticleService: Sendable {
     @Sendable private static func list(
         _ request: ListArticlesRequest,
         _ machine: SystemMachine
-    ) -> ListArticlesResponse {
+    ) throws -> ListArticlesResponse {
+        var paging = ListDirectoryRequest()
+        (paging.pageSize, paging.pageToken) = (request.pageSize, request.pageToken)
+        let page = try ItemPage(KnowledgeMethods.list.path, paging)
         let state = machine.state
         let words = TextFold.fold(Array(request.words.utf8.prefix(filterBytesMax)))
             .split { $0 <= 0x20 }.prefix(filterWordsMax).map(Array.init)
         let found = state.articles.filter { words.isEmpty || $0.contains(folded: words) }
-        return .with { $0.articles = found.map { Article(summaryOf: $0, state) } }
+        return page.cut(
+            found,
+            of: state,
+            into: \.articles,
+            name: { $0.name },
+            render: { Article(summaryOf: $0, state) }
+        )
     }
 }
 

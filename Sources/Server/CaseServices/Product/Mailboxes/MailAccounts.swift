@@ -199,15 +199,16 @@ final class MailAccounts: Sendable {
     ) async throws -> OAuthTokens {
         let provider = try provider(mailbox.provider)
         let form = grant.merging([
-            "client_id": provider.clientID, "client_secret": try await open(provider.secret),
+            "client_id": provider.definition.clientID,
+            "client_secret": try await open(provider.secret),
         ]) { $1 }
-        return try await blocking { try OAuthTokens(from: provider.tokenURL, form) }
+        return try await blocking { try OAuthTokens(from: provider.definition.tokenURL, form) }
     }
 
     func provider(_ name: String) throws(WireError) -> MailProviderRecord {
         guard
             let found = context.system.machine.state.mailProviders.first(where: { $0.name == name }
-            ), !found.clientID.isEmpty
+            ), !found.definition.clientID.isEmpty
         else {
             throw .invalid(
                 "provider",

@@ -22,18 +22,8 @@ struct MailboxService: Sendable {
     private var signInKey: [UInt8] { context.derivedKey("mailbox sign-in") }
 
     func register(in router: inout RPCRouter) {
-        serve(&router, MailboxesMethods.list) { _, _ in
-            .with {
-                $0.mailboxes = state.mailboxes.map { mailbox in
-                    var shown = Mailbox(mailbox)
-                    shown.queue = state.queueID(ofMailbox: mailbox.address).rawValue
-                    shown.imports = mailbox.backlog?.imports ?? InboxSelection.Choice.all.rawValue
-                    if let backlog = mailbox.backlog { shown.inbox = InboxCounts(backlog) }
-                    return shown
-                }
-                $0.providers = state.mailProviders.map(MailProvider.init)
-            }
-        }
+        serve(&router, MailboxesMethods.list) { request, _ in try list(request) }
+        serve(&router, MailboxesMethods.listProviders) { request, _ in try providers(request) }
         serve(&router, MailboxesMethods.put, put)
         serve(&router, MailboxesMethods.authorize, authorize)
         serve(&router, MailboxesMethods.putProvider, putProvider)
@@ -49,10 +39,41 @@ struct MailboxService: Sendable {
         }
         context.change(&router, MailboxesMethods.remove) { request, _ in
             SystemChange(
-                command: .removeMailbox(request.name.lowercased()),
+                command: .remove(.mailbox, request.name.lowercased()),
                 answer: DirectoryReceipt.init
             )
         }
+        context.change(&router, MailboxesMethods.removeProvider) { request, _ in
+            SystemChange(command: .remove(.provider, request.name), answer: DirectoryReceipt.init)
+        }
+    }
+
+    private func list(_ request: ListDirectoryRequest) throws -> ListMailboxesResponse {
+        let state = state
+        return try ItemPage(MailboxesMethods.list.path, request).cut(
+            state.mailboxes,
+            of: state,
+            into: \.mailboxes,
+            name: { $0.name },
+            render: { mailbox in
+                var shown = Mailbox(mailbox)
+                shown.queue = state.queueID(ofMailbox: mailbox.address).rawValue
+                shown.imports = mailbox.backlog?.imports ?? InboxSelection.Choice.all.rawValue
+                if let backlog = mailbox.backlog { shown.inbox = InboxCounts(backlog) }
+                return shown
+            }
+        )
+    }
+
+    private func providers(_ request: ListDirectoryRequest) throws -> ListProvidersResponse {
+        let state = state
+        return try ItemPage(MailboxesMethods.listProviders.path, request).cut(
+            state.mailProviders,
+            of: state,
+            into: \.providers,
+            name: { $0.name },
+            render: { $0.definition }
+        )
     }
 
     /// Registers a handler that only admins may call. This node's copy of the directory is brought
@@ -83,6 +104,11 @@ struct MailboxService: Sendable {
         _ actor: Actor
     ) async throws -> PutMailboxResponse {
         let mailbox = try mailbox(request.mailbox)
+        try request.checkRename(to: mailbox, in: state)
+        // The command checks this too, but only after the admin has signed in.
+        if request.createOnly, state.mailbox(mailbox.address) != nil {
+            throw WireError(MailboxRecord.directoryKind.exists(mailbox.address))
+        }
         guard !mailbox.provider.isEmpty else {
             guard !request.password.isEmpty else {
                 throw WireError.invalid("password", "is required")
@@ -98,7 +124,7 @@ struct MailboxService: Sendable {
         guard !request.redirectUri.isEmpty else {
             throw WireError.invalid("redirect_uri", "is required")
         }
-        let provider = try accounts.provider(mailbox.provider)
+        let provider = try accounts.provider(mailbox.provider).definition
         let pending = PendingSignIn(
             admin: actor.id,
             request: request,
@@ -188,9 +214,34 @@ struct MailboxService: Sendable {
         sealed.choose(choice)
         let name = request.mailbox.queue
         let queue = name.isEmpty ? state.queueID(ofMailbox: mailbox.address) : QueueID(name)
-        try await context.proposeSystem(.putMailbox(sealed, queue: queue), by: actor)
+        if differs(sealed) || queue != state.queueID(ofMailbox: mailbox.address) {
+            try await propose(.putMailbox(sealed, queue: queue), for: request, by: actor)
+        }
         if known != nil { retryWaitingMail() }
         return .with { if let survey { $0.inbox = InboxCounts(survey.backlog) } }
+    }
+
+    /// False if the stored mailbox works, and has the same settings and secrets. Its record would
+    /// still differ, by the time of the sign-in and by the secrets' nonces.
+    private func differs(_ new: MailboxRecord) -> Bool {
+        guard let old = state.mailbox(new.address) else { return true }
+        let keys = context.secretKeys
+        let isListed = state.isOwn(address: new.address)
+        return !isListed || Mailbox(old) != Mailbox(new) || old.backlog != new.backlog
+            || keys.open(old.secret) != keys.open(new.secret)
+            || keys.open(old.smtpSecret) != keys.open(new.smtpSecret)
+    }
+
+    private func propose(
+        _ command: SystemCommand,
+        for request: some PutRequest,
+        by actor: Actor
+    ) async throws {
+        _ = try await withCheckedThrowingContinuation { waiter in
+            context.proposeSystem(command, by: actor, scope: nil, condition: request.precondition) {
+                waiter.resume(with: $0)
+            }
+        }
     }
 
     /// Sends the replies that waited for a corrected sign-in. If this fails, their own next attempt
@@ -219,7 +270,8 @@ struct MailboxService: Sendable {
     private func mailbox(_ given: Mailbox) throws -> MailboxRecord {
         guard let address = ContactURI.mail(given.address).flatMap({ ContactURI.address(in: $0) })
         else { throw WireError.invalid("address", "is not a mail address") }
-        let provider = given.provider.isEmpty ? nil : try accounts.provider(given.provider)
+        let provider =
+            given.provider.isEmpty ? nil : try accounts.provider(given.provider).definition
         let known = state.mailbox(address)
         let smtp = provider?.smtp ?? given.smtp
         let usesRelay = given.usesRelay || smtp.isEmpty
@@ -264,7 +316,16 @@ struct MailboxService: Sendable {
         _ actor: Actor
     ) async throws -> DirectoryReceipt {
         let given = request.provider
-        let old = state.mailProviders.first { $0.name == given.name } ?? MailProviderRecord()
+        let oldName = request.renameFrom.isEmpty ? given.name : request.renameFrom
+        // Apply does not know the predefined providers, whose names are taken too.
+        if oldName != given.name, state.mailProviders.contains(where: { $0.name == given.name }) {
+            throw WireError(MailProviderRecord.directoryKind.exists(given.name))
+        }
+        let known = state.mailProviders.first { $0.name == oldName }
+        if known == nil, !request.renameFrom.isEmpty {
+            throw WireError(SystemRefusal.notFound(field: "rename_from", id: oldName))
+        }
+        let old = known?.definition ?? MailProvider()
         func value(_ field: String, _ new: String, _ old: String) throws(WireError) -> String {
             let text = new.isEmpty ? old : new
             guard !text.isEmpty else { throw .invalid(field, "is required") }
@@ -273,7 +334,7 @@ struct MailboxService: Sendable {
             }
             return text
         }
-        var provider = try MailProviderRecord(
+        let definition = try MailProvider(
             name: value("name", given.name, ""),
             authorizeURL: value("authorize_url", given.authorizeURL, old.authorizeURL),
             tokenURL: value("token_url", given.tokenURL, old.tokenURL),
@@ -282,17 +343,19 @@ struct MailboxService: Sendable {
             smtp: Self.server(value("smtp", given.smtp, old.smtp), "smtp"),
             clientID: value("client_id", given.clientID, old.clientID)
         )
+        var provider = MailProviderRecord(definition)
         // Keep the stored secret only if the token URL is unchanged. Otherwise a caller could steal
         // secrets by pointing the URL at their own server.
-        if provider.tokenURL == old.tokenURL {
-            provider.secret = old.secret
-        } else if state.mailboxes.contains(where: { $0.provider == given.name }) {
+        if definition.tokenURL == old.tokenURL {
+            provider.secret = known?.secret ?? []
+        } else if known?.mailboxes(in: state).isEmpty == false {
             throw WireError.invalid("token_url", "can't change while a mailbox uses this provider")
         }
         if !request.clientSecret.isEmpty {
             provider.secret = try context.secretKeys.seal(request.clientSecret)
         }
-        try await context.proposeSystem(.putProvider(provider), by: actor)
+        let command = SystemCommand.put(provider, renaming: oldName == given.name ? "" : oldName)
+        try await propose(command, for: request, by: actor)
         return .with { $0.directoryVersion = state.directoryVersion }
     }
 }

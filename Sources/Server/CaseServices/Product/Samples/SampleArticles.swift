@@ -18,7 +18,7 @@ struct SampleArticles: Sendable {
         for path in embeddedFiles.keys.sorted() where path.hasPrefix(Self.folder) {
             let name = String(path.dropFirst(Self.folder.count).dropLast(".md".count))
             guard state.article(name) == nil, let file = embeddedFiles[path] else { continue }
-            try await context.proposeSystem(.putArticle(Self.article(name, file)))
+            try await context.proposeSystem(.put(Self.article(name, file)))
         }
         return true
     }
@@ -27,7 +27,7 @@ struct SampleArticles: Sendable {
         try await context.catchUpDirectory()
         for article in context.system.machine.state.articles where article.isSample {
             do {
-                try await context.proposeSystem(.removeArticle(article.name))
+                try await context.proposeSystem(.remove(.article, article.name))
             } catch {
                 // A refusal is no failure if a simultaneous call has removed the article.
                 try await context.catchUpDirectory()

@@ -126,7 +126,7 @@ struct SampleChat: Sendable {
     /// Acts as the visitor, once for each `key`.
     private func send(_ action: CaseAction, key: String, on record: CaseRecord) async throws {
         guard let shard = context.shard(of: record.id) else { throw WireError.notFound }
-        let widget = WidgetRecord(name: "sample", queue: QueueID(""))
+        let widget = WidgetRecord(Widget(name: "sample"))
         let visitor = SealedToken.chat(record, of: Self.visitor, in: widget)
             .actor(in: context.system.machine.state)
         let command = context.command(visitor, target: record.id, action: action)

@@ -112,7 +112,7 @@ struct SearchPlan {
 
     /// Returns false if the pair is no filter.
     private mutating func addFilter(_ key: String, _ part: SearchSyntax.Part) -> Bool {
-        let fields = state.all(CustomFieldRecord.self)
+        let fields = state.all(CustomField.self)
         let filter =
             Self.otherFilters[key.lowercased()]
             ?? Self.find(key, in: Filter.allCases) { filter in Language.all.map(filter.name) }
@@ -121,8 +121,8 @@ struct SearchPlan {
         let isAdded: Bool
         var valid: [String] = []
         if let field = named ?? (filter == nil ? Self.find(key, in: fields) { [$0.title] } : nil) {
-            let value = field.definition.value(from: part.value)
-            let number = field.definition.kind == .number ? value ?? "" : ""
+            let value = field.value(from: part.value)
+            let number = field.kind == .number ? value ?? "" : ""
             // The index is asked for a number's whole part, because its decimals may end in zeros.
             let text = number.isEmpty ? value ?? part.value : String(number.prefix { $0 != "." })
             let term = SearchTerm(phrase: text)

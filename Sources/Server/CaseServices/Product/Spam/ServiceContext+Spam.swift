@@ -27,7 +27,9 @@ extension ServiceContext {
             if let new = creation?.new,
                 let name = system.machine.state.senderToBlock(of: record, createdAs: new)
             {
-                try await block(.init(name: name, blockedBy: command.actor.id, caseID: record.id))
+                var sender = BlockedSender(name: name, blockedBy: command.actor.id.rawValue)
+                sender.caseID = record.id
+                try await block(sender)
             }
             try await catchUpDirectory()
             receipt.blockedSender = system.machine.state.block(of: record.requester)?.name ?? ""
@@ -72,9 +74,9 @@ extension ServiceContext {
     }
 
     /// Removes an entry, unless another call has just done so.
-    func unblock(_ entry: BlockedSenderRecord) async throws {
+    func unblock(_ entry: BlockedSender) async throws {
         do {
-            try await proposeSystem(.unblockSender(entry.name))
+            try await proposeSystem(.remove(.blockedSender, entry.name))
         } catch let error as WireError {
             guard error.detail.kind == ErrorKind.notFound.rawValue else { throw error }
         }
@@ -82,11 +84,11 @@ extension ServiceContext {
 
     /// Adds an entry. If the list is full of entries made by hand, the sender stays unblocked, which
     /// the receipt shows.
-    private func block(_ entry: BlockedSenderRecord) async throws {
+    private func block(_ entry: BlockedSender) async throws {
         do {
-            try await proposeSystem(.blockSender(entry))
+            try await proposeSystem(.put(entry))
         } catch let error as WireError {
-            guard error.detail.field == BlockedSenderRecord.kind.plural else { throw error }
+            guard error.detail.field == BlockedSender.directoryKind.plural else { throw error }
         }
     }
 }

@@ -16,20 +16,17 @@ struct TriggerService: Sendable {
     private var context: ServiceContext { directory.context }
 
     func register(in router: inout RPCRouter) {
-        directory.put(&router, TriggersMethods.put, "trigger", \.trigger) {
-            trigger throws(WireError) in .putTrigger(try checked(trigger))
+        directory.put(&router, TriggersMethods.put) {
+            (trigger: Trigger) throws(WireError) -> Trigger in try checked(trigger)
         }
-        directory.remove(&router, TriggersMethods.remove) { .removeTrigger($0) }
-        context.lookUp(&router, TriggersMethods.list) { _, actor throws(WireError) in
-            guard actor.role == .supervisor || context.isAdmin(actor) else {
-                throw .forbidden(actor.role, needs: "a supervisor or an admin")
-            }
-            return { state in
-                .with {
-                    ($0.triggers, $0.directoryVersion) = (state.triggers, state.directoryVersion)
-                }
-            }
-        }
+        directory.remove(&router, TriggersMethods.remove, .trigger)
+        directory.list(
+            &router,
+            TriggersMethods.list,
+            Trigger.self,
+            into: \.triggers,
+            onlyForManagers: true
+        )
         context.serve(&router, TriggersMethods.test, test)
     }
 
@@ -66,6 +63,6 @@ struct TriggerService: Sendable {
     }
 }
 
-extension Trigger: PublishedItem {
-    var message: Trigger { self }
+extension Trigger {
+    var sortKey: String { sortKey(at: position) }
 }

@@ -59,8 +59,10 @@ struct VisitorService: Sendable {
             user == nil && context.visitorLimits.isUsedUp(widget: widget.name, state.settings)
         return .with {
             $0.signedAs = user?.subject ?? ""
-            ($0.name, $0.brand, $0.greeting) = (widget.name, state.brand, widget.greeting)
-            ($0.privacyLink, $0.sites) = (widget.privacyLink, widget.sites)
+            ($0.name, $0.brand, $0.greeting) = (
+                widget.name, state.brand, widget.definition.greeting
+            )
+            ($0.privacyLink, $0.sites) = (widget.definition.privacyLink, widget.definition.sites)
             ($0.company, $0.language) = (state.companyName, state.settings.language)
             $0.repliesNow = outlook.repliesNow && !wouldSuspend
             $0.opensAtMs = outlook.opensAt?.rawValue ?? 0

@@ -24,9 +24,9 @@ final class WebhookService: Sendable {
     }
 
     func register(in router: inout RPCRouter) {
-        context.serveAdmin(&router, WebhooksMethods.list) { [self] _, _ in list() }
+        context.serveAdmin(&router, WebhooksMethods.list) { [self] request, _ in try list(request) }
         context.serveAdmin(&router, WebhooksMethods.put, put)
-        directory.remove(&router, WebhooksMethods.remove) { .removeWebhook($0) }
+        directory.remove(&router, WebhooksMethods.remove, .webhook)
         context.serveAdmin(&router, WebhooksMethods.secret, secret)
         context.serveAdmin(&router, WebhooksMethods.test) { [self] request, _ in
             try await test(find(request.name))
@@ -74,22 +74,27 @@ final class WebhookService: Sendable {
         return webhook
     }
 
-    private func list() -> ListWebhooksResponse {
+    private func list(_ request: ListDirectoryRequest) throws -> ListWebhooksResponse {
         let state = state
-        return .with {
-            $0.webhooks = state.webhooks.map { record in
+        return try ItemPage(WebhooksMethods.list.path, request).cut(
+            state.webhooks,
+            of: state,
+            into: \.webhooks,
+            name: { $0.name },
+            render: { record in
                 var webhook = record.message
                 webhook.problem = state.problem(of: record) ?? ""
                 return webhook
             }
-        }
+        )
     }
 
     @Sendable private func put(
         _ request: PutWebhookRequest,
         _ actor: Actor
     ) async throws -> DirectoryReceipt {
-        let (new, known) = (request.webhook, state.webhook(request.webhook.name))
+        let (new, oldName) = (request.webhook, request.renameFrom)
+        let known = state.webhook(oldName.isEmpty ? new.name : oldName)
         if new.url != known?.url, WebAddress(new.url) != nil,
             let refusal = await client.lookups.refusal(of: new.url)
         {
@@ -109,7 +114,9 @@ final class WebhookService: Sendable {
             record.progress = try await context.endsOfFeeds()
         }
         let scope = try context.scope(actor, WebhooksMethods.put.path, request)
-        return DirectoryReceipt(try await save(record, by: actor, scope, if: request.condition))
+        return DirectoryReceipt(
+            try await save(record, renaming: oldName, by: actor, scope, if: request.condition)
+        )
     }
 
     /// Encrypts a header's value, so that no log has it. `WebhookRecord.validate` checks the rest.
@@ -137,13 +144,14 @@ final class WebhookService: Sendable {
 
     private func save(
         _ record: WebhookRecord,
+        renaming oldName: String = "",
         by actor: Actor,
         _ scope: IdempotencyScope?,
         if condition: SystemCondition?
     ) async throws -> SystemReceipt {
         try await withCheckedThrowingContinuation { waiter in
             context.proposeSystem(
-                .putWebhook(record),
+                .put(record, renaming: oldName),
                 by: actor,
                 scope: scope,
                 condition: condition

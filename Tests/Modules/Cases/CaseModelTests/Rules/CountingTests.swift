@@ -145,7 +145,7 @@ import Testing
 
     @Test(arguments: [(5_400, 0), (7_200, 1)] as [(Int64, UInt64)])
     mutating func aPausedCaseMeetsItsTargetOnlyIfTimeWasLeft(seconds: Int64, met: UInt64) throws {
-        let levels = [ServiceLevel(.solution, within: .seconds(seconds))]
+        let levels = [ServiceLevel(.resolution, within: .seconds(seconds))]
         facts = ShardFacts(service: [Fixture.queue.id: QueueService(levels: levels)])
         try begin()
         try act(.assignToMe, by: .owner)
@@ -156,7 +156,7 @@ import Testing
 
     @Test(arguments: [true, false])
     mutating func aMissedTargetCountsWhenItWasDue(byTimer: Bool) throws {
-        let levels = [ServiceLevel(.firstAnswer, within: .seconds(3_600))]
+        let levels = [ServiceLevel(.firstResponse, within: .seconds(3_600))]
         facts = ShardFacts(service: [Fixture.queue.id: QueueService(levels: levels)])
         try begin()
         let due = (now + TimeSpan.seconds(3_600)).rawValue / StatisticsKey.quarterMilliseconds

@@ -6,11 +6,11 @@ import Testing
 /// Tests service level deadlines and when a case counts as late.
 @Suite(.short) struct ServiceLevelTests {
     private static let service = QueueService(levels: [
-        ServiceLevel(.firstAnswer, within: .seconds(1_000)),
-        ServiceLevel(.firstAnswer, .urgent, within: .seconds(100)),
-        ServiceLevel(.nextAnswer, within: .seconds(2_000)),
-        ServiceLevel(.solution, within: .seconds(5_000)),
-        ServiceLevel(.solution, .high, within: .seconds(3_000)),
+        ServiceLevel(.firstResponse, within: .seconds(1_000)),
+        ServiceLevel(.firstResponse, .urgent, within: .seconds(100)),
+        ServiceLevel(.nextResponse, within: .seconds(2_000)),
+        ServiceLevel(.resolution, within: .seconds(5_000)),
+        ServiceLevel(.resolution, .high, within: .seconds(3_000)),
     ])
 
     private var now = Fixture.now

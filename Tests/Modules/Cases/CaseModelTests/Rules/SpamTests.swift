@@ -7,7 +7,7 @@ import Testing
     private static let flagged = Spam(reason: .trigger, source: "Spam filter")
     private static let facts = ShardFacts(service: [
         Fixture.queue.id: QueueService(levels: [
-            ServiceLevel(.firstAnswer, nil, within: .seconds(3_600))
+            ServiceLevel(.firstResponse, nil, within: .seconds(3_600))
         ])
     ])
 

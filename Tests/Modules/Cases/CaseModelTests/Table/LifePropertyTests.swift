@@ -38,7 +38,7 @@ private struct Life {
 
     /// Uses short deadlines, so that many of the random cases miss them.
     static let service = QueueService(
-        levels: SLATarget.allCases.map { ServiceLevel($0, within: .seconds(7_200)) },
+        levels: SLAMetric.allCases.map { ServiceLevel($0, within: .seconds(7_200)) },
         noReply: NoReplyRule(remindsAfter: .days(3))
     )
 

@@ -135,7 +135,7 @@ import Testing
     /// that has already missed its deadline stays late.
     @Test func changedServiceLevelAppliesToWaitingCases() throws {
         func target(_ hours: Int64, version: UInt64) throws {
-            let levels = [ServiceLevel(.solution, within: .seconds(hours * 3_600))]
+            let levels = [ServiceLevel(.resolution, within: .seconds(hours * 3_600))]
             let service = [People.queue.id: QueueService(levels: levels)]
             try fixture.apply(.setService(version: version, QueueServices(service)))
         }

@@ -31,7 +31,7 @@ import Testing
         let other = try await node.add("sven", .supervisor, teams: ["default"])
         let eva = try await node.add("eva", .agent, teams: ["default"])
         try await node.putQueue("quick") {
-            $0.serviceLevels = ["first-answer 2s", "solution 2d"]
+            $0[.sla] = "first_response 2s, resolution 2d"
             $0.callsForHelp = true
             $0.helpers = ["sanna"]
         }
@@ -121,8 +121,10 @@ import Testing
     @Test func invalidQueueSettingsNameTheField() async throws {
         let node = try await RunningNode.start()
         let mistakes: [(field: String, change: (inout Queue) -> Void)] = [
-            ("queue.service_levels[1]", { $0.serviceLevels = ["solution 2d", "answer 1h"] }),
-            ("queue.service_levels[1]", { $0.serviceLevels = ["solution 2d", "solution 1h"] }),
+            ("queue.sla_targets[1].within", { $0[.sla] = "resolution 2d, first_response soon" }),
+            ("queue.sla_targets[0].metric", { $0.slaTargets = [.with { $0.within = "1h" }] }),
+            ("queue.no_sla", { ($0.slaTargets, $0.noSla) = ([SLATarget()], true) }),
+            ("queue.sla_targets[1]", { $0[.sla] = "resolution 2d, resolution 1h" }),
             ("queue.hours", { $0.hours = "weekdays 9-17" }),
             ("queue.holidays[0]", { $0.holidays = ["Christmas"] }),
             ("queue.zone", { $0.zone = "Europe/Atlantis" }),

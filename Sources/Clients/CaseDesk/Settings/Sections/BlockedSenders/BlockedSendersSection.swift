@@ -124,12 +124,12 @@ extension BlockedSenderPages {
             var form = Form(calls.t, typed)
             let (sender, options) = (form["sender"], calls.options(key: typed["key"]))
             let error = try await DeskRoutes.failure {
-                try await calls.directory.blockSender(sender, options: options)
+                try await calls.directory.put(BlockedSender(name: sender), options: options)
             }
             guard let error else {
                 // Only a domain goes into the URL: an address or a number is personal data.
-                let name = BlockedSenderRecord.name(for: sender) ?? ""
-                let blocked = BlockedSenderRecord.isDomain(name) ? name : "yes"
+                let name = BlockedSender.name(for: sender) ?? ""
+                let blocked = BlockedSender.isDomain(name) ? name : "yes"
                 return .redirect(to: calls.url(nil, ["blocked": blocked]))
             }
             let page = try await load(calls)
@@ -139,7 +139,7 @@ extension BlockedSenderPages {
         routes.post("/unblock") { calls, form in
             let options = calls.options(key: form["key"])
             let error = try await DeskRoutes.failure {
-                try await calls.directory.unblockSender(form["sender"], options: options)
+                try await calls.directory.removeBlockedSender(form["sender"], options: options)
             }
             guard let error, error.kind != .notFound else {
                 return .redirect(to: calls.url(nil, ["unblocked": "yes"]))

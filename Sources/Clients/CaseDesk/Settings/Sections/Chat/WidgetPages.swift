@@ -239,21 +239,7 @@ extension WidgetPages {
 }
 
 extension Widget: SettingsEntry {
-    static var auditSubject: String { "widget" }
-
     func identifier(avoiding taken: Set<String>) -> String {
         SettingsCalls.identifier(name, or: "support", taken)
-    }
-
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
-        try await calls.directory.put(self, if: condition, options: calls.options)
-    }
-
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws {
-        try await client.directory.removeWidget(name, options: options)
     }
 }

@@ -144,21 +144,7 @@ struct CustomFieldPages: EntryPages {
 }
 
 extension CustomField: SettingsEntry {
-    static var auditSubject: String { "field" }
-
     func identifier(avoiding taken: Set<String>) -> String {
         SettingsCalls.identifier(displayName, or: "field", taken)
-    }
-
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
-        try await calls.directory.put(self, if: condition, options: calls.options)
-    }
-
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws {
-        try await client.directory.removeField(name, options: options)
     }
 }

@@ -128,10 +128,9 @@ struct MailboxForm {
         case ("authorize_url", .newProvider), ("token_url", .newProvider):
             let name = String(error.fieldName.dropLast("_url".count))
             form.reject(name, t("Enter an address that begins with \("https://")."))
-        case ("recipients", _) where error.kind == .exists:
+        case ("queue", _) where error.kind == .exists:
             form.reject("queue", t("Another queue has this address. Remove it there first."))
-        case ("address", _) where error.kind == .inUse,
-            ("recipients", _) where error.kind == .inUse:
+        case ("address", _) where error.kind == .inUse:
             form.reject("address", t("A teammate signs in with this address."))
         default: break
         }

@@ -13,20 +13,19 @@ struct MailboxesPage {
     var test: (form: Form, progress: TestMailboxResponse?)?
 
     private var t: Language { data.t }
-    private var listed: ListMailboxesResponse { data.listed }
 
     var html: HTML {
         let kinds =
-            listed.providers.map { MailboxForm.Kind.provider($0) } + [.password, .newProvider]
+            data.providers.map { MailboxForm.Kind.provider($0) } + [.password, .newProvider]
         let links = kinds.map { kind -> HTML in
             #"<a class="button" href="\#(data.url(nil, ["connect": kind.id]))">\#(kind.title(t))</a>"#
         }
-        let title = listed.mailboxes.isEmpty ? t("Connect a mailbox") : t("Connect another mailbox")
+        let title = data.connected.isEmpty ? t("Connect a mailbox") : t("Connect another mailbox")
         return SettingsPage(
             request: data.request,
             notice: notice,
             content: """
-                \(listed.mailboxes.enumerated().map { card($1, number: $0) })\
+                \(data.connected.enumerated().map { card($1, number: $0) })\
                 <section><h2>\(title)</h2><p class="buttons">\(links)</p></section>\(refusedSection)
                 """
         ).html

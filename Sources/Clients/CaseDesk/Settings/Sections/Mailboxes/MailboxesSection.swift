@@ -23,14 +23,16 @@ struct MailboxPages: SectionPages {
     let request: SettingsRequest
     let settings: SettingTexts
     let queues: [Queue]
-    let listed: ListMailboxesResponse
+    let connected: [Mailbox]
+    let providers: [MailProvider]
 
     static func load(_ calls: SettingsCalls) async throws -> Self {
         try await Self(
             request: calls.request,
             settings: calls.settings(),
             queues: calls.queues(),
-            listed: calls.client.mailboxes.list(options: calls.options)
+            connected: calls.client.mailboxes.list(options: calls.options),
+            providers: calls.client.mailboxes.providers(options: calls.options)
         )
     }
 
@@ -56,11 +58,11 @@ struct MailboxPages: SectionPages {
         routes.post(at: "/mailboxes/remove") { calls, form in
             let (pages, t, address) = (try await load(calls), calls.t, form["address"].lowercased())
             let mailbox = try DeskRoutes.found(
-                pages.listed.mailboxes.first { $0.address == address }
+                pages.connected.first { $0.address == address }
             )
             try await calls.client.mailboxes.remove(address, options: calls.options)
             // The password is deleted, so the opposite step is the form that asks for it.
-            var again = MailboxForm(pages, for: mailbox, among: pages.listed.providers)
+            var again = MailboxForm(pages, for: mailbox, among: pages.providers)
             again.notice = SettingsPage.success(
                 t("\(address) was disconnected. To undo that, sign in again below.")
             )
@@ -81,11 +83,10 @@ struct MailboxPages: SectionPages {
             }
             guard error != nil else { return .redirect(to: url(nil, ["saved": "yes"])) }
         }
-        let (mailboxes, providers) = (listed.mailboxes, listed.providers)
         if let id = query.given("connect") {
             return Response(MailboxForm(self, .init(id: id, among: providers)).html)
         }
-        if let mailbox = mailboxes.first(where: { $0.address == query["change"] }) {
+        if let mailbox = connected.first(where: { $0.address == query["change"] }) {
             return Response(MailboxForm(self, for: mailbox, among: providers).html)
         }
         var page = try await listPage(calls)
@@ -99,7 +100,7 @@ struct MailboxPages: SectionPages {
 
     private func connect(_ typed: FormValues, _ calls: SettingsCalls) async throws -> Response {
         let (mailboxes, options) = (calls.client.mailboxes, calls.options)
-        var page = MailboxForm(self, typed: typed, among: listed.providers)
+        var page = MailboxForm(self, typed: typed, among: providers)
         guard page.form.isValid else { return Response(page.html, status: .badRequest) }
         var signIn: String?
         let error = try await DeskRoutes.failure {

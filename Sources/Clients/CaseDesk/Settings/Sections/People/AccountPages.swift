@@ -66,7 +66,6 @@ extension AccountPages {
                 label: t("Most cases at a time"),
                 control: NumberControl(1...Int(SystemLimits.caseMaximumMax), empty: "0"),
                 hint: t("Automatic assignment stops there. Leave it empty for \(usual)."),
-                apiNames: ["case_maximum"],
                 read: { "\($0.maximum)" },
                 write: { $0.maximum = UInt32($1) ?? 0 }
             ),
@@ -151,25 +150,11 @@ extension Principal {
 }
 
 extension Principal: SettingsEntry {
-    static var auditSubject: String { "principal" }
-
     func identifier(avoiding taken: Set<String>) -> String {
         let taken = taken.union(["me", "system"])
         guard !email.isEmpty else {
             return SettingsCalls.identifier(displayName, or: "agent", taken)
         }
         return Principal.suggestedName(forEmail: email, displayName: displayName, taken: taken)
-    }
-
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
-        try await calls.directory.put(self, if: condition, options: calls.options)
-    }
-
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws {
-        try await client.directory.removePrincipal(name, options: options)
     }
 }

@@ -91,7 +91,7 @@ struct QueuePages: EntryPages {
         case "signature": t.markup("\(who) changed the signature of the queue \(what).")
         case "hours": t.markup("\(who) changed the business hours of the queue \(what).")
         case "holidays": t.markup("\(who) changed the holidays of the queue \(what).")
-        case "service_levels": t.markup("\(who) changed the SLA targets of the queue \(what).")
+        case "sla_targets": t.markup("\(who) changed the SLA targets of the queue \(what).")
         case "addresses": t.markup("\(who) changed the addresses of the queue \(what).")
         case "team": t.markup("\(who) changed the team of the queue \(what).")
         default: t.markup("\(who) changed the queue \(what).")
@@ -150,7 +150,6 @@ struct QueuePages: EntryPages {
                 hint: t(
                     "Emails and calls to these addresses and numbers arrive here. One on each line."
                 ),
-                apiNames: ["recipients"],
                 refusals: [
                     .exists: t("Another queue has one of these addresses."),
                     .inUse: t("A teammate signs in with one of these addresses."),
@@ -162,12 +161,11 @@ struct QueuePages: EntryPages {
     private var replying: [Property<Queue>] {
         [
             Property(
-                name: "pends",
-                label: t("Set a case to Pending after a reply"),
+                name: "keep-open",
+                label: t("Keep a case Open after a reply, instead of Pending"),
                 control: Toggle(),
-                apiNames: ["keep_open"],
-                read: { $0.keepOpen ? "" : "true" },
-                write: { $0.keepOpen = $1.isEmpty }
+                read: { $0.keepOpen ? "true" : "" },
+                write: { $0.keepOpen = !$1.isEmpty }
             ),
             Property(
                 "signature",
@@ -238,22 +236,8 @@ struct QueuePages: EntryPages {
 }
 
 extension Queue: SettingsEntry {
-    static var auditSubject: String { "queue" }
-
     func identifier(avoiding taken: Set<String>) -> String {
         SettingsCalls.identifier(displayName, or: "queue", taken)
-    }
-
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
-        try await calls.directory.put(self, if: condition, options: calls.options)
-    }
-
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws {
-        try await client.directory.removeQueue(name, options: options)
     }
 }
 
@@ -280,7 +264,6 @@ extension SettingsContent {
             Choices(options: options, more: t("New skills, separated by commas")),
             path,
             hint: hint,
-            apiNames: ["required_skills"],
             refusals: [.invalid: t("Use only letters, digits and simple signs.")]
         )
     }

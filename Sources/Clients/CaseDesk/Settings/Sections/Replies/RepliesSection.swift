@@ -99,7 +99,6 @@ struct SavedReplyPages: EntryPages {
             finish: { new, form in
                 form.rejectDuplicate(new.name, was: reply?.name, among: replies.map(\.name))
                 guard new.text.isEmpty else { return }
-                // The cluster would take a reply without text and steps for a removal.
                 if new.steps.isEmpty {
                     form.reject("text", t("Write a text, or choose a step."))
                 } else if new.steps.status == .pending {
@@ -176,19 +175,4 @@ private struct TagList: Control {
     func html(_ field: Field) -> HTML { TextControl().html(field) }
 }
 
-extension SavedReply: SettingsEntry {
-    static var auditSubject: String { "reply" }
-
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
-        try await calls.directory.put(self, if: condition, options: calls.options)
-    }
-
-    /// The cluster removes a reply that has neither a text nor steps.
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws {
-        try await client.directory.put(SavedReply.with { $0.name = name }, options: options)
-    }
-}
+extension SavedReply: SettingsEntry {}

@@ -77,7 +77,7 @@ struct SLAPages: RulePages {
 /// SLA targets: a time for each kind of target and priority.
 struct SLAGrid: Control {
     private static let priorities: [Priority?] = [nil, .urgent, .high, .normal, .low]
-    private static let targets: [SLATarget] = [.firstAnswer, .nextAnswer, .solution]
+    private static let targets: [SLAMetric] = [.firstResponse, .nextResponse, .resolution]
     /// Days are not offered, because the clock runs only during business hours.
     private static let time = DurationControl(
         units: [.hours, .minutes],
@@ -90,7 +90,7 @@ struct SLAGrid: Control {
         var inputs: [String: String] = [:]
         for priority in Self.priorities {
             for target in Self.targets {
-                let level = levels.first { ($0.priority, $0.target) == (priority, target) }
+                let level = levels.first { ($0.priority, $0.metric) == (priority, target) }
                 let cell = Self.cell(name, priority, target)
                 let time = level.map { "\($0.within)" } ?? ""
                 inputs.merge(Self.time.inputs(for: time, named: cell)) { $1 }
@@ -132,20 +132,20 @@ struct SLAGrid: Control {
         let levels = stored.items.compactMap { ServiceLevel($0) }.map { level in
             let priority = level.priority.map { " (\(t.word(for: $0)))" } ?? ""
             let time = Self.time.words(for: "\(level.within)", t)
-            return "\(Self.title(of: level.target, t))\(priority): \(time)"
+            return "\(Self.title(of: level.metric, t))\(priority): \(time)"
         }
         return String(items: levels)
     }
 
-    private static func cell(_ name: String, _ priority: Priority?, _ target: SLATarget) -> String {
-        "\(name).\(priority?.label ?? "all").\(target.label)"
+    private static func cell(_ name: String, _ priority: Priority?, _ target: SLAMetric) -> String {
+        "\(name).\(priority?.label ?? "all").\(target.word)"
     }
 
-    private static func title(of target: SLATarget, _ t: Language) -> String {
+    private static func title(of target: SLAMetric, _ t: Language) -> String {
         switch target {
-        case .firstAnswer: t("First response")
-        case .nextAnswer: t("Next response")
-        case .solution: t("Resolution")
+        case .firstResponse: t("First response")
+        case .nextResponse: t("Next response")
+        case .resolution: t("Resolution")
         }
     }
 }

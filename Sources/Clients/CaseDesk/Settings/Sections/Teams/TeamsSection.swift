@@ -88,22 +88,8 @@ struct TeamPages: EntryPages {
 }
 
 extension Team: SettingsEntry {
-    static var auditSubject: String { "team" }
-
     func identifier(avoiding taken: Set<String>) -> String {
         SettingsCalls.identifier(displayName, or: "team", taken)
-    }
-
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
-        try await calls.directory.put(self, if: condition, options: calls.options)
-    }
-
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws {
-        try await client.directory.removeTeam(name, options: options)
     }
 }
 

@@ -130,28 +130,7 @@ struct TriggerPages: EntryPages {
     }
 }
 
-extension Trigger: SettingsEntry {
-    static var auditSubject: String { "trigger" }
-
-    /// The old trigger is still in the list, so a place below it is one further down.
-    func renamed(from old: Trigger) -> Trigger {
-        var moved = self
-        if position > old.position { moved.position += 1 }
-        return moved
-    }
-
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
-        try await calls.client.triggers.put(self, if: condition, options: calls.options)
-    }
-
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws {
-        try await client.triggers.remove(name, options: options)
-    }
-}
+extension Trigger: SettingsEntry {}
 
 extension SettingsCalls {
     /// Names the first trigger that `uses` an entry, which then can't be removed.

@@ -293,19 +293,6 @@ private struct HeaderValueControl: Control {
 }
 
 extension Webhook: SettingsEntry {
-    static var auditSubject: String { "webhook" }
     /// The audit log keeps neither a webhook's URL nor its secret.
     static var isRestorable: Bool { false }
-
-    func put(if condition: DirectoryCondition, _ calls: SettingsCalls) async throws {
-        try await calls.client.webhooks.put(self, if: condition, options: calls.options)
-    }
-
-    static func remove(
-        _ name: String,
-        _ client: CaseClient,
-        _ options: CaseCallOptions
-    ) async throws {
-        try await client.webhooks.remove(name, options: options)
-    }
 }
