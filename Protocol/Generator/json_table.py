@@ -17,7 +17,7 @@ def flags(message, field):
     found = {
         "list": field.is_list, "optional": field.is_optional, "nullable": field.is_nullable, "read-only": field.is_read_only,
         # The key may come in a header instead.
-        "required": field.is_required and not field.is_read_only and field.name != "idempotency_key",
+        "required": field.is_required and not field.is_read_only and field.name != "idempotency_key" and not field.oneof,
         # A null that is sent back from a response must change nothing.
         "cleared-by-null": field.kind == "string" and field.described.proto3_optional and message not in RESPONSES,
         f"oneof={field.oneof}": field.oneof,

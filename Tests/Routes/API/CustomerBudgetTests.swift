@@ -14,7 +14,7 @@ import Testing
             try await node.ctl("widget add shop --queue support")
             try await body(office, node)
             let ann = try await node.add("ann", .requester)
-            let id = try await node.call("Cases/Create", ["message": "Hello"], as: ann)["caseId"]
+            let id = try await node.call("Cases/Create", ["message": "Hello"], as: ann)["id"]
             try await node.call("Cases/Execute", comment(long, on: id), as: office.sam)
             let form = ["email": "bo@kund.example", "message": "Hello"]
             check(try await node.post("/form/shop", form, from: "192.0.2.7").status, is: 303)
@@ -22,7 +22,7 @@ import Testing
     }
 
     private func comment(_ text: String, on id: JSON) -> JSON {
-        ["caseId": id, "comment": ["text": .string(text)]]
+        ["case_id": id, "comment": ["text": .string(text)]]
     }
 
     /// Repeats a call until the budget refuses it, and returns the number of earlier calls.

@@ -26,9 +26,9 @@ import WebPages
                 ),
                 is: first
             )
-            check(first["status"], is: "CASE_STATUS_NEW")
+            check(first["status"], is: "new")
             check(
-                try await centre.history(first["caseId"].text).texts("text").contains(
+                try await centre.history(first["id"].text).texts("text").contains(
                     new["message"].text
                 )
             )
@@ -51,7 +51,7 @@ import WebPages
                 let error = try response.json
                 check(response.status, is: 400)
                 check(
-                    [error["code"].text, error["details"][0]["debug"]["field"].text],
+                    [error["code"].text, error["field"].text],
                     is: ["invalid_argument", name]
                 )
                 check(error["message"].text, has: name)
@@ -159,23 +159,23 @@ import WebPages
             try await begun.end()
             check(begun.status, is: 200)
             let chat = try JSON(parsing: begun.text.match(#"\{.*\}"#))
-            let (id, visitor) = (chat["caseId"], node.client(chat["token"].text))
+            let (id, visitor) = (chat["id"], node.client(chat["token"].text))
 
             let content = JSON.string(Data(repeating: 97, count: 1_000_000).base64EncodedString())
             let file = try await node.call(
                 "Cases/Upload",
-                ["caseId": id, "fileName": "a.txt", "content": content],
+                ["case_id": id, "file_name": "a.txt", "content": content],
                 as: visitor
             )
             try await node.call(
                 "Visitors/Send",
-                ["idempotencyKey": "k", "text": "See this.", "files": [file["token"]]],
+                ["idempotency_key": "k", "text": "See this.", "files": [file["token"]]],
                 as: visitor
             )
             let entry = try require(
                 await centre.history(id.text, as: visitor).items.first { $0.text.contains("a.txt") }
             )
-            let read: JSON = ["caseId": id, "entry": entry["number"], "attachment": 1]
+            let read: JSON = ["case_id": id, "entry": entry["number"], "attachment": 1]
             check(
                 try await node.call("Cases/GetFile", read, as: visitor).members.values.contains(
                     content
@@ -215,7 +215,7 @@ import WebPages
         try await withCentre(largeLog: true) { centre, node in
             let content = JSON.string(Data(repeating: 0xA7, count: 25 << 20).base64EncodedString())
             let upload: JSON = [
-                "caseId": .string(try await centre.create()), "fileName": "film.mp4",
+                "case_id": .string(try await centre.create()), "file_name": "film.mp4",
                 "content": content,
             ]
             check(try await node.call("Cases/Upload", upload, as: centre.sam)["token"] != .null)

@@ -169,7 +169,7 @@ private struct Turn: Equatable {
             silent.append(try await centre.ask("fay", dark))
             for id in silent {
                 check(try await centre.show(id)["status"], is: "new")
-                check(try await centre.history(id).having("kind", "ENTRY_KIND_COMMENT"), is: [])
+                check(try await centre.history(id).having("kind", "comment"), is: [])
             }
         }
     }
@@ -184,7 +184,7 @@ private struct Turn: Equatable {
             check(again, has: "Did that help")
             check(try await centre.get(chat.id)["owner"], is: "AI agent")
             check(try await centre.say(dark, in: chat).sent.last ?? "", has: fuse.title)
-            check(try await centre.say(parcel.question, in: chat).reason, is: "TRIED_TWICE")
+            check(try await centre.say(parcel.question, in: chat).reason, is: "tried_twice")
             for part in [dark, fuse.title] { check(try await centre.summary(chat.id), has: part) }
 
             let (helped, asking) = try await (node.beginChat(dark), node.beginChat(dark))
@@ -199,7 +199,7 @@ private struct Turn: Equatable {
             check("\(thanked.caseIDText) \(thanked.version)", is: "\(helped.id) 0")
             check(try await centre.show(helped.id)["links"], is: [])
             try await node.ctl("chat person", as: asking.visitor)
-            check(try await centre.turn(asking.id).reason, is: "ASKED_FOR_PERSON")
+            check(try await centre.turn(asking.id).reason, is: "asked_for_person")
             try await centre.ctl("case redact \(asking.id) --entry 1")
             check(try await centre.summary(asking.id), has: fuse.title)
             check(try await centre.history(asking.id).text, lacks: "dark")
@@ -213,7 +213,7 @@ private struct Turn: Equatable {
             check(kept.texts("id"), is: [left])
             try await node.ctl("queue set default --no-ai-agent")
             try await until("its cases go to people") {
-                try await centre.get(left)["status"] == "CASE_STATUS_ESCALATED"
+                try await centre.get(left)["status"] == "escalated"
             }
             check(try outbox.emails().count, is: 0)
         }
@@ -232,7 +232,7 @@ private struct Turn: Equatable {
             }
             let chat = try await node.beginChat(dark)
             _ = try await centre.turn(chat.id)
-            check(try await centre.say("This is urgent!", in: chat).reason, is: "URGENT")
+            check(try await centre.say("This is urgent!", in: chat).reason, is: "urgent")
             check(try await centre.show(chat.id)["priority"], is: "urgent")
         }
     }
@@ -273,7 +273,7 @@ private struct Turn: Equatable {
                 break
             }
             try await until("the chat is escalated") {
-                try await centre.turn(chat.id).reason == "LEFT"
+                try await centre.turn(chat.id).reason == "left"
             }
         }
     }
@@ -355,9 +355,9 @@ private struct Turn: Equatable {
             var (emailed, inChats) = (0, [String]())
             for (number, text) in texts.enumerated() {
                 let (id, chat) = try await (centre.ask("n\(number)", text), node.beginChat(text))
-                emailed += try await centre.history(id).having("kind", "ENTRY_KIND_COMMENT").items
+                emailed += try await centre.history(id).having("kind", "comment").items
                     .count
-                guard try await centre.get(chat.id)["status"] != "CASE_STATUS_NEW" else { continue }
+                guard try await centre.get(chat.id)["status"] != "new" else { continue }
                 _ = try await centre.turn(chat.id)
                 // A visitor may also ask for the internal article by its title.
                 inChats += try await centre.say(secret.title, in: chat).sent
@@ -408,15 +408,15 @@ extension Centre {
     ) async throws -> Turn {
         try await node.call(
             "Visitors/Send",
-            ["idempotencyKey": "\(UUID())", "text": .string(text)],
+            ["idempotency_key": "\(UUID())", "text": .string(text)],
             as: chat.visitor
         )
         return try await turn(chat.id)
     }
 
     fileprivate func summary(_ id: String) async throws -> String {
-        let entries = JSON.array(try await history(id).items.filter { $0["handOver"] != .null })
-        check(entries.texts("staffOnly"), is: ["true"])
+        let entries = JSON.array(try await history(id).items.filter { $0["hand_over"] != .null })
+        check(entries.texts("staff_only"), is: ["true"])
         return entries[0]["text"].text
     }
 
@@ -425,15 +425,15 @@ extension Centre {
     {
         try await until("the AI agent has handled \(id)", sourceLocation: at) { () -> Turn? in
             let entries = try await history(id)
-            let reason = entries.items.compactMap { $0.members["handOver"]?.text }.joined()
+            let reason = entries.texts("hand_over").filter { $0 != "null" }.joined()
             let last = entries.items.last {
                 ["ai_agent", "customer"].contains($0["author"]["type"].text)
             }
             guard !reason.isEmpty || last?["author"]["type"].text == "ai_agent" else { return nil }
             let sent = JSON.array(entries.items.filter { $0["author"]["type"].text == "ai_agent" })
-                .having("kind", "ENTRY_KIND_COMMENT")
+                .having("kind", "comment")
             return Turn(
-                reason: reason.replacing("HAND_OVER_REASON_", with: ""),
+                reason: reason,
                 sent: sent.texts("text")
             )
         }

@@ -105,7 +105,7 @@ import Testing
                 check(try await values(id), is: ["night", "high", ["card"], ["plan": "Pro"]])
                 let entries = try await centre.history(id)
                 check(
-                    entries.having("field", "triggers").items.map { $0.pick("text", "staffOnly") },
+                    entries.having("field", "triggers").items.map { $0.pick("text", "staff_only") },
                     is: [["Fraud\nCards", true]]
                 )
                 check(entries.having("new_value", "AI agent"), is: [])
@@ -120,7 +120,7 @@ import Testing
             )
             check(try await values(centre.ring()), is: ["night", "low", ["call"], [:]])
             let chosen = try await centre.create([
-                "message": .string(text), "queue": "default", "priority": "PRIORITY_NORMAL",
+                "message": .string(text), "queue": "default", "priority": "normal",
             ])
             check(
                 try await centre.show(chosen).pick("queue", "priority", "tags"),

@@ -54,7 +54,7 @@ import Testing
             )
             check(
                 try await centre.show(target)["links"].items.map { $0.pick("kind", "id") },
-                is: [["merged-from", .string(twin)]]
+                is: [["merged_from", .string(twin)]]
             )
             try await node.ctl(
                 "case merge \(target) --into \(bens)",
@@ -86,7 +86,7 @@ import Testing
             }
             let withFile = try await comments().having("text", "BEN3")
             check(withFile.items.map { $0["author"]["email"].text }, is: ["ben@kund.example"])
-            check(withFile[0]["attachments"].texts("bytes"), is: ["7"])
+            check(withFile[0]["attachments"].texts("size"), is: ["7"])
             try await node.ctl("case comment \(twin) ANN5", as: toTwin.link)
             try await node.ctl(
                 "case survey \(bens) --rating 1",
@@ -129,7 +129,7 @@ import Testing
             check(try await centre.get(bens)["queue"], is: "help")
             check(
                 try await centre.show(twin)["links"].items.map { $0.pick("kind", "id") },
-                is: [["merged-into", .string(target)]]
+                is: [["merged_into", .string(target)]]
             )
             check(try await write("BEN4", "ben", answers: toBen.email), is: bens)
 
@@ -153,7 +153,7 @@ import Testing
             let followUp = try await write("ANN6", "ann", answers: toTwin.email)
             check(
                 try await centre.show(followUp)["links"].items.map { $0.pick("kind", "id") },
-                is: [["follow-up-of", .string(twin)]]
+                is: [["follow_up_of", .string(twin)]]
             )
         }
     }

@@ -255,7 +255,7 @@ import Testing
             for (number, kind) in Self.kinds.enumerated() {
                 check(try await submit(.string("\(number)"), kind, centre), is: form)
             }
-            check(try await centre.get(form)["isUnverified"], is: true)
+            check(try await centre.get(form)["is_unverified"], is: true)
         }
     }
 

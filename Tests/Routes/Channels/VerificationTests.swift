@@ -93,7 +93,7 @@ import Testing
             check(later.text, has: "MONDAY")
             check(later.raw, lacks: "PILLS")
             check(
-                try await centre.history(form).having("isUnverified", true).texts("text"),
+                try await centre.history(form).having("is_unverified", true).texts("text"),
                 is: ["PILLS"]
             )
 
@@ -120,7 +120,7 @@ import Testing
             )
             let email = try await scene.reply("SOON", on: chat.id)
             let seen = [
-                try await node.call("Cases/Get", ["caseId": .string(chat.id)], as: chat.visitor),
+                try await node.call("Cases/Get", ["case_id": .string(chat.id)], as: chat.visitor),
                 try await centre.history(chat.id, as: chat.visitor),
             ].map(\.description).joined()
             check(seen, has: "SOON")
@@ -133,7 +133,7 @@ import Testing
             check(try await scene.herCases(), is: [hers])
             try await cora.press("No, I still need help")
             check(try await scene.herCases(), is: [hers, chat.id].sorted())
-            let marked = try await centre.history(chat.id).having("isUnverified", true)
+            let marked = try await centre.history(chat.id).having("is_unverified", true)
             check(marked.texts("text"), is: ["Any news?", "Thanks"])
 
             let headers = ["Authorization": "Bearer \(chat.visitor.token)"]
@@ -174,7 +174,7 @@ import Testing
             let merge = "case merge \(hers) --into \(other)"
             try await node.ctl(merge, as: centre.sam, refuses: "Reply-To")
             check(try await scene.write("Not mine", subject: "Re: [Case \(other)]"), is: other)
-            check(try await centre.get(other)["answersTo"].text, is: Self.address)
+            check(try await centre.get(other)["answers_to"].text, is: Self.address)
         }
     }
 

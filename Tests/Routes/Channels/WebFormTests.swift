@@ -90,7 +90,7 @@ import Testing
             }
             check(JSON.array(entries).texts("text") == [text])
             check(
-                JSON.array(entries)[0]["attachments"].items.map { $0.pick("file_name", "bytes") },
+                JSON.array(entries)[0]["attachments"].items.map { $0.pick("file_name", "size") },
                 is: [["lampa å0.txt", 30_000], ["lampa å1.txt", 300]]
             )
 

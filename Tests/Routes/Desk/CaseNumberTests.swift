@@ -17,14 +17,14 @@ import Testing
             for text in [one.digits, one.description] {
                 let found = try await node.call(
                     "Cases/Get",
-                    ["caseId": .string(text)],
+                    ["case_id": .string(text)],
                     as: office.eva
                 )
                 check([found["id"].text, found["number"].text], is: [first, one.digits])
             }
-            let link: JSON = ["kind": "LINK_KIND_RELATED_TO", "caseId": .string(two.digits)]
+            let link: JSON = ["kind": "related_to", "id": .string(two.digits)]
             let request: JSON = [
-                "caseId": .string(one.digits), "link": link, "idempotencyKey": "k",
+                "case_id": .string(one.digits), "link": link, "idempotency_key": "k",
             ]
             let receipt = try await node.call("Cases/Execute", request, as: office.sam)
             check(receipt["number"].text, is: one.digits)
@@ -40,7 +40,7 @@ import Testing
             let third = office.cases[2]
             try await node.ctl("case link \(third) --to \(one.digits)", as: office.sam)
             let related = try await office.shown(third)["links"][0]
-            check([related["kind"].text, related["id"].text], is: ["related-to", first])
+            check([related["kind"].text, related["id"].text], is: ["related_to", first])
             try await node.ctl("case merge \(two.digits) --into \(one.digits)", as: office.sam)
             for verb in ["show \(one.digits)", "list", "note \(one.digits) Hello"] {
                 let shown = try await node.runCtl("case \(verb) --output table", as: office.sam)
@@ -69,7 +69,7 @@ import Testing
                 for (call, fields) in calls {
                     var answers: [String] = []
                     for digits in [taken, "999998"] {
-                        let body = fields.merging(["caseId": .string(digits)])
+                        let body = fields.merging(["case_id": .string(digits)])
                         let response = try await node.send(call, body.bytes, as: caller)
                         answers.append("\(response.status) \(response.text)")
                     }

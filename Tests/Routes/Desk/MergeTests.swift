@@ -34,7 +34,7 @@ import Testing
             try await node.ctl("case undo-merge \(escalated)", as: eva, refuses: "supervisor")
             try await node.set("night", to: "every 1s")
             try await until("the merged case is archived") {
-                try await centre.get(escalated)["status"] == "CASE_STATUS_ARCHIVED"
+                try await centre.get(escalated)["status"] == "archived"
             }
             try await node.ctl("case undo-merge \(escalated)", as: eva, refuses: "supervisor")
             try await centre.ctl("case undo-merge \(escalated)")

@@ -44,7 +44,7 @@ import Testing
             }
             try await node.ctl("agent add nils --email nils@example.com", as: mia)
             let unsent = try await node.ctl("agent invite nils", as: mia)[0]
-            check(unsent.pick("emailed", "obstacle"), is: [false, "no-mailbox"])
+            check(unsent.pick("emailed", "obstacle"), is: [false, "no_mailbox"])
             check(unsent["secret"].text.hasPrefix("cc"))
             let outbox = try await furnish(node)
             try await node.ctl(

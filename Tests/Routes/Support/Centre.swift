@@ -38,18 +38,18 @@ struct Centre {
 
     /// A case as the HTTP API returns it.
     func get(_ id: String) async throws -> JSON {
-        try await node.call("Cases/Get", ["caseId": .string(id)], as: sam)
+        try await node.call("Cases/Get", ["case_id": .string(id)], as: sam)
     }
 
     /// A case's entries as the HTTP API returns them.
     func history(_ id: String, as caller: CaseClient? = nil) async throws -> JSON {
-        try await node.call("Cases/History", ["caseId": .string(id)], as: caller ?? sam)["entries"]
+        try await node.call("Cases/History", ["case_id": .string(id)], as: caller ?? sam)["entries"]
     }
 
     @discardableResult
     func create(_ fields: JSON = [:]) async throws -> String {
         let usual: JSON = ["requester": ["address": "ann@kund.example"], "message": "It is dark."]
-        let id = try await node.call("Cases/Create", usual.merging(fields), as: sam)["caseId"].text
+        let id = try await node.call("Cases/Create", usual.merging(fields), as: sam)["id"].text
         try await leaveTick(of: CaseID(id), at: node.node.time)
         return id
     }
@@ -57,7 +57,7 @@ struct Centre {
     func execute(_ id: String, _ action: JSON, as caller: CaseClient? = nil) async throws {
         try await node.call(
             "Cases/Execute",
-            action.merging(["caseId": .string(id)]),
+            action.merging(["case_id": .string(id)]),
             as: caller ?? sam
         )
     }

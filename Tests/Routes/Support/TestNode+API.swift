@@ -53,8 +53,8 @@ extension TestNode {
             at: at
         )
         // Tests count on the next case being the newer one, also in another shard.
-        try await leaveTick(of: CaseID(receipt["caseId"].text), at: node.time)
-        return (receipt["caseId"].text, client(receipt["token"].text))
+        try await leaveTick(of: CaseID(receipt["id"].text), at: node.time)
+        return (receipt["id"].text, client(receipt["token"].text))
     }
 
     /// Posts a form as a program does, without cookies or `Origin`.

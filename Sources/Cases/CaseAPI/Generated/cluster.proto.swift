@@ -119,77 +119,161 @@ public struct GroupStatus: Hashable, Sendable, CallMessage {
 }
 
 /// A node's view of the cluster.
-public struct StatusResponse: Hashable, Sendable, CallMessage {
+public struct StatusResponse: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var clusterID: String = ""
+        internal var nodeID: UInt64 = 0
+        internal var nodes: [NodeStatus] = []
+        internal var groups: [GroupStatus] = []
+        internal var coordinator: UInt64 = 0
+        internal var incarnation: UInt64 = 0
+        internal var version: String = ""
+        internal var shardCount: UInt32 = 0
+        internal var directoryVersion: UInt64 = 0
+        internal var logBytes: UInt64 = 0
+        internal var uptimeMs: UInt64 = 0
+        internal var clockStep: ClockJump?
+        internal var clusterVersion: UInt32 = 0
+        internal var restoreStage: RestoreStage?
+        internal var stage: String = ""
+        internal var problems: [Problem] = []
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(400, self.stage)
+            writer.repeated(15, self.problems)
+            writer.optional(14, self.restoreStage)
+            writer.plain(13, self.clusterVersion)
+            writer.optional(12, self.clockStep)
+            writer.plain(11, self.uptimeMs)
+            writer.plain(10, self.logBytes)
+            writer.plain(9, self.directoryVersion)
+            writer.plain(8, self.shardCount)
+            writer.plain(7, self.version)
+            writer.plain(6, self.incarnation)
+            writer.plain(5, self.coordinator)
+            writer.repeated(4, self.groups)
+            writer.repeated(3, self.nodes)
+            writer.plain(2, self.nodeID)
+            writer.plain(1, self.clusterID)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.clusterID = try reader.plain(1)
+            self.nodeID = try reader.plain(2)
+            self.nodes = try reader.repeated(3)
+            self.groups = try reader.repeated(4)
+            self.coordinator = try reader.plain(5)
+            self.incarnation = try reader.plain(6)
+            self.version = try reader.plain(7)
+            self.shardCount = try reader.plain(8)
+            self.directoryVersion = try reader.plain(9)
+            self.logBytes = try reader.plain(10)
+            self.uptimeMs = try reader.plain(11)
+            self.clockStep = try reader.optional(12)
+            self.clusterVersion = try reader.plain(13)
+            self.restoreStage = try reader.known(14)
+            self.problems = try reader.allKnown(15)
+            self.stage = try reader.plain(400)
+        }
+    }
+
+    var box: Box<Fields>
+
     /// The cluster's ID, as 32 hexadecimal digits.
-    public var clusterID: String = ""
+    public var clusterID: String {
+        get { box.value.clusterID }
+        _modify { Box.makeUnique(&box); yield &box.value.clusterID }
+    }
     /// The responding node.
-    public var nodeID: UInt64 = 0
+    public var nodeID: UInt64 {
+        get { box.value.nodeID }
+        _modify { Box.makeUnique(&box); yield &box.value.nodeID }
+    }
     /// All members.
-    public var nodes: [NodeStatus] = []
+    public var nodes: [NodeStatus] {
+        get { box.value.nodes }
+        _modify { Box.makeUnique(&box); yield &box.value.nodes }
+    }
     /// All groups.
-    public var groups: [GroupStatus] = []
+    public var groups: [GroupStatus] {
+        get { box.value.groups }
+        _modify { Box.makeUnique(&box); yield &box.value.groups }
+    }
     /// The node that runs the coordinator, or 0 if unknown.
-    public var coordinator: UInt64 = 0
+    public var coordinator: UInt64 {
+        get { box.value.coordinator }
+        _modify { Box.makeUnique(&box); yield &box.value.coordinator }
+    }
     /// The cluster's incarnation number, which increases with every restore from backup.
-    public var incarnation: UInt64 = 0
+    public var incarnation: UInt64 {
+        get { box.value.incarnation }
+        _modify { Box.makeUnique(&box); yield &box.value.incarnation }
+    }
     /// The program's version.
-    public var version: String = ""
+    public var version: String {
+        get { box.value.version }
+        _modify { Box.makeUnique(&box); yield &box.value.version }
+    }
     /// The number of shards, fixed when the cluster was created.
-    public var shardCount: UInt32 = 0
+    public var shardCount: UInt32 {
+        get { box.value.shardCount }
+        _modify { Box.makeUnique(&box); yield &box.value.shardCount }
+    }
     /// The directory's version.
-    public var directoryVersion: UInt64 = 0
+    public var directoryVersion: UInt64 {
+        get { box.value.directoryVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.directoryVersion }
+    }
     /// Bytes of live log segments on this node.
-    public var logBytes: UInt64 = 0
+    public var logBytes: UInt64 {
+        get { box.value.logBytes }
+        _modify { Box.makeUnique(&box); yield &box.value.logBytes }
+    }
     /// Milliseconds since the node started.
-    public var uptimeMs: UInt64 = 0
+    public var uptimeMs: UInt64 {
+        get { box.value.uptimeMs }
+        _modify { Box.makeUnique(&box); yield &box.value.uptimeMs }
+    }
     /// Set while an admin needs to confirm or reject a jump of this node's clock.
-    public var clockStep: ClockJump?
+    public var clockStep: ClockJump? {
+        get { box.value.clockStep }
+        _modify { Box.makeUnique(&box); yield &box.value.clockStep }
+    }
     /// The version of formats and rules that the cluster follows.
-    public var clusterVersion: UInt32 = 0
+    public var clusterVersion: UInt32 {
+        get { box.value.clusterVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.clusterVersion }
+    }
     /// Set after a restore from backup, until the cluster has resumed normal operation.
-    public var restoreStage: RestoreStage?
+    public var restoreStage: RestoreStage? {
+        get { box.value.restoreStage }
+        _modify { Box.makeUnique(&box); yield &box.value.restoreStage }
+    }
+    /// `open` in normal operation. After a restore from backup it is `closed`, `opening` or `read_only`.
+    public var stage: String {
+        get { box.value.stage }
+        _modify { Box.makeUnique(&box); yield &box.value.stage }
+    }
     /// The current problems, at most 32. Empty if all is well.
-    public var problems: [Problem] = []
-
-    public init() {}
-
-    public func writeFields(to writer: inout ProtoWriter) {
-        writer.repeated(15, self.problems)
-        writer.optional(14, self.restoreStage)
-        writer.plain(13, self.clusterVersion)
-        writer.optional(12, self.clockStep)
-        writer.plain(11, self.uptimeMs)
-        writer.plain(10, self.logBytes)
-        writer.plain(9, self.directoryVersion)
-        writer.plain(8, self.shardCount)
-        writer.plain(7, self.version)
-        writer.plain(6, self.incarnation)
-        writer.plain(5, self.coordinator)
-        writer.repeated(4, self.groups)
-        writer.repeated(3, self.nodes)
-        writer.plain(2, self.nodeID)
-        writer.plain(1, self.clusterID)
+    public var problems: [Problem] {
+        get { box.value.problems }
+        _modify { Box.makeUnique(&box); yield &box.value.problems }
     }
 
-    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.clusterID = try reader.plain(1)
-        self.nodeID = try reader.plain(2)
-        self.nodes = try reader.repeated(3)
-        self.groups = try reader.repeated(4)
-        self.coordinator = try reader.plain(5)
-        self.incarnation = try reader.plain(6)
-        self.version = try reader.plain(7)
-        self.shardCount = try reader.plain(8)
-        self.directoryVersion = try reader.plain(9)
-        self.logBytes = try reader.plain(10)
-        self.uptimeMs = try reader.plain(11)
-        self.clockStep = try reader.optional(12)
-        self.clusterVersion = try reader.plain(13)
-        self.restoreStage = try reader.known(14)
-        self.problems = try reader.allKnown(15)
+    public init(
+    ) {
+        box = Box(Fields())
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "node_id", 3: "nodes", 4: "groups", 5: "coordinator", 6: "incarnation", 7: "version", 8: "shard_count", 9: "directory_version", 10: "log_bytes", 11: "uptime_ms", 12: "clock_step", 13: "cluster_version", 14: "restore_stage", 15: "problems"] }
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "cluster_id", 2: "node_id", 3: "nodes", 4: "groups", 5: "coordinator", 6: "incarnation", 7: "version", 8: "shard_count", 9: "directory_version", 10: "log_bytes", 11: "uptime_ms", 12: "clock_step", 13: "cluster_version", 14: "restore_stage", 400: "stage", 15: "problems"] }
 }
 
 /// A forward jump of the clock in a single-node cluster: more than one day while the node was

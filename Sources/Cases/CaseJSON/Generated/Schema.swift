@@ -1654,7 +1654,7 @@ field StatusResponse 10 log_bytes uint64
 field StatusResponse 11 uptime_ms uint64
 field StatusResponse 12 clock_step ClockStep optional nullable
 field StatusResponse 13 cluster_version uint32
-field StatusResponse 14 restore_stage RestoreStage nullable
+field StatusResponse 400 stage string required
 field StatusResponse 15 problems Problem list
 field ClockStep 1 time time
 field ClockStep 2 ahead_ms int64

@@ -39,7 +39,7 @@ extension ChannelRoutes {
             throw refusal(error, of: token)
         }
         guard options.contains("sipgate") else {
-            let json: String = id.map { #"{"caseId":"\#($0)"}"# } ?? "{}"
+            let json: String = id.map { #"{"case_id":"\#($0)"}"# } ?? "{}"
             return Self.response(json, "application/json")
         }
         // sipgate sends only newCall, unless the response asks for the later events.

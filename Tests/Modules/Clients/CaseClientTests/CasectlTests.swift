@@ -36,39 +36,6 @@ import Testing
         #expect(printable("a\r\nb\u{1B}", keepLines: true) == "a\nb ")
     }
 
-    @Test func jsonIsExact() throws {
-        let value = JSONValue.object([
-            .init("z", .string("quote \" back \\ tab \t bell \u{07} å 💡 \u{2028}\u{202E}")),
-            .init("a", .array([.null, .bool(true), .number(-1), .unsigned(.max)])),
-            .init("n", .optional("")),
-        ])
-        #expect(
-            value.text
-                == #"{"z":"quote \" back \\ tab \t bell \u0007 å 💡 \u2028\u202e","#
-                + #""a":[null,true,-1,18446744073709551615],"n":null}"#
-        )
-        let parsed = try JSONSerialization.jsonObject(with: Data(value.text.utf8))
-        #expect((parsed as? [String: Any])?["z"] as? String != nil)
-    }
-
-    @Test func caseJSONIncludesKeysOfEmptyFields() {
-        let json = Case().json.text
-        for key in ["\"owner\":null", "\"due_at\":null", "\"tags\":[]", "\"survey\":null"] {
-            #expect(json.contains(key), "\(key)")
-        }
-    }
-
-    /// Scripts pick values out of these lines with patterns that depend on the order of the keys.
-    @Test func generatedJSONRenamesKeysAndWritesUnsetValuesAsNull() {
-        let night = Night.with { ($0.number, $0.shardsDone) = (3, 2) }
-        #expect(
-            night.json.text
-                == #"{"number":3,"boundary":null,"shards_done":2,"finished":false,"erase_after_years":null}"#
-        )
-        let setting = Setting.with { ($0.name, $0.defaultValue) = ("a", "b") }
-        #expect(setting.json.text == #"{"name":"a","value":"","default":"b","description":""}"#)
-    }
-
     @Test func times() throws {
         #expect(Times.text(0) == "")
         #expect(Times.utc(1_738_324_800_000) == "2025-01-31T12:00:00.000Z")

@@ -138,6 +138,7 @@ package struct ClusterService: Sendable {
             $0.coordinator = context.system.replica.leadership.leader?.rawValue ?? 0
             $0.incarnation = state.cluster?.incarnation ?? 0
             $0.restoreStage = state.restoreStage
+            $0.stage = state.restoreStage?.label.replacing("-", with: "_") ?? "open"
             $0.problems = context.problems.map(\.summarized)
             $0.version = ProgramVersion.text
             $0.clusterVersion = state.clusterVersion.rawValue
