@@ -34,6 +34,7 @@ extension Author {
         case .created(let new):
             let isOutbound = new.channelInfo.contains(NamedValue("direction", "outbound"))
             return new.channel == .call && isOutbound ? .system : .customer
+        case .commentAdded(_, let byThirdParty): return byThirdParty ? .thirdParty : .system
         case .noteAdded: return hasSender ? .thirdParty : .system
         default: return .system
         }
