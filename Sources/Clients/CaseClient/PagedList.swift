@@ -35,11 +35,13 @@ public struct PagedList<Item: Sendable>: AsyncSequence, Sendable {
         }
     }
 
-    /// Reads all pages, and returns their items.
-    public func collect() async throws(CaseClientError) -> [Item] {
+    /// Returns the items of all pages, or only the first `limit`.
+    public func collect(limit: Int = .max) async throws(CaseClientError) -> [Item] {
         var all: [Item] = []
         var iterator = makeAsyncIterator()
-        while let item = try await iterator.next(isolation: #isolation) { all.append(item) }
+        while all.count < limit, let item = try await iterator.next(isolation: #isolation) {
+            all.append(item)
+        }
         return all
     }
 

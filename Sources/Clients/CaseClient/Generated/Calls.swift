@@ -631,6 +631,18 @@ extension CaseClient {
             try await client.read(DirectoryMethods.changes, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
+        /// Lists changes to the directory and the settings, with their authors. Requires an admin.
+        ///
+        /// The sequence reads one page after the other, as it is iterated.
+        /// - Parameters:
+        ///   - options: The deadline and token of each call.
+        /// - Returns: The changes.
+        public func auditLog(
+            options: CaseCallOptions = CaseCallOptions()
+        ) -> PagedList<DirectoryChange> {
+            PagedList<DirectoryChange>(client, DirectoryMethods.changes, .with { $0.pageSize = 500 }, options, items: { $0.changes })
+        }
+
         /// Verifies the hash chain that protects the log of directory changes against tampering. Requires
         /// an admin.
         /// - Parameters:
@@ -939,6 +951,21 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> FindCustomersResponse {
             try await client.read(CustomersMethods.find, .with { $0.words = words; $0.pageSize = pageSize; $0.pageToken = pageToken; $0.profilesOnly = profilesOnly }, options)
+        }
+
+        /// Finds customers by the beginnings of words in their name, company or addresses, or by a phone
+        /// number.
+        ///
+        /// The sequence reads one page after the other, as it is iterated.
+        /// - Parameters:
+        ///   - words: The text that was typed, at most 256 bytes. Letter case and accents are ignored.
+        ///   - options: The deadline and token of each call.
+        /// - Returns: The customers, those with a profile first. All pages together have at most 200.
+        public func matches(
+            _ words: String,
+            options: CaseCallOptions = CaseCallOptions()
+        ) -> PagedList<Customer> {
+            PagedList<Customer>(client, CustomersMethods.find, .with { $0.words = words; $0.pageSize = 50 }, options, items: { $0.customers })
         }
 
         /// Lists customers with or without a profile, by their newest case that the caller may see, newest
@@ -1440,6 +1467,18 @@ extension CaseClient {
             try await client.read(CasesMethods.mails, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
+        /// Lists the mails to customers that await delivery. For supervisors and admins.
+        ///
+        /// The sequence reads one page after the other, as it is iterated.
+        /// - Parameters:
+        ///   - options: The deadline and token of each call.
+        /// - Returns: The mails that have waited longest, oldest first.
+        public func outbox(
+            options: CaseCallOptions = CaseCallOptions()
+        ) -> PagedList<PendingDelivery> {
+            PagedList<PendingDelivery>(client, CasesMethods.mails, .with { $0.pageSize = 500 }, options, items: { $0.mails })
+        }
+
         /// Immediately retries mails whose last delivery attempt failed. For supervisors and admins.
         /// - Parameters:
         ///   - caseID: Retries only the mails of this case. Empty selects all cases.
@@ -1744,6 +1783,18 @@ extension CaseClient {
             try await client.read(ClusterMethods.nights, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
         }
 
+        /// Lists past and upcoming nightly runs.
+        ///
+        /// The sequence reads one page after the other, as it is iterated.
+        /// - Parameters:
+        ///   - options: The deadline and token of each call.
+        /// - Returns: The runs, newest first.
+        public func archiveRuns(
+            options: CaseCallOptions = CaseCallOptions()
+        ) -> PagedList<Night> {
+            PagedList<Night>(client, ClusterMethods.nights, .with { $0.pageSize = 100 }, options, items: { $0.nights })
+        }
+
         /// Returns checksums of this node's replicas, for comparison with other nodes. Reads every row.
         /// Needs admin.
         /// - Parameters:
@@ -1940,6 +1991,18 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> RefusedResponse {
             try await client.read(IntakeMethods.refused, .with { $0.pageSize = pageSize; $0.pageToken = pageToken }, options)
+        }
+
+        /// Lists the mails refused in the last 30 days, newest first. For supervisors and admins.
+        ///
+        /// The sequence reads one page after the other, as it is iterated.
+        /// - Parameters:
+        ///   - options: The deadline and token of each call.
+        /// - Returns: The mails, newest first.
+        public func rejected(
+            options: CaseCallOptions = CaseCallOptions()
+        ) -> PagedList<RefusedMail> {
+            PagedList<RefusedMail>(client, IntakeMethods.refused, .with { $0.pageSize = 500 }, options, items: { $0.mails })
         }
 
         /// Adds the sample cases that are missing, and assigns them to the caller. They are five emails

@@ -119,14 +119,14 @@ struct ClusterCommand: AsyncParsableCommand {
             abstract: "Show nightly archive runs, the latest first."
         )
 
-        @Option(help: "At most this many, up to 100.")
+        @Option(help: "At most this many.")
         var limit: UInt32 = 10
 
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
             try session.show(
-                try await session.client.cluster.nights(pageSize: limit).nights,
+                try await session.client.cluster.archiveRuns().collect(limit: Int(limit)),
                 columns: ["number", "boundary", "shards_done", "finished"]
             )
         }

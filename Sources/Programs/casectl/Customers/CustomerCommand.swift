@@ -114,14 +114,12 @@ struct CustomerCommand: AsyncParsableCommand {
         )
 
         @Argument(help: "Words, or their beginnings.") var words: [String]
-        @Option(help: "The maximum number of customers, up to 50.") var limit: UInt32 = 10
+        @Option(help: "At most this many, up to 200.") var limit: UInt32 = 10
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let found = try await session.client.customers.find(
-                words.joined(separator: " "),
-                pageSize: limit
-            ).customers
+            let found = try await session.client.customers.matches(words.joined(separator: " "))
+                .collect(limit: Int(limit))
             try session.show(found, columns: ["id", "name", "company", "addresses", "phones"])
         }
     }

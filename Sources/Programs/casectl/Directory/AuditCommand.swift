@@ -28,13 +28,13 @@ struct AuditCommand: AsyncParsableCommand {
             abstract: "List changes, the latest first."
         )
 
-        @Option(help: "At most this many, 1 to 500.")
+        @Option(help: "At most this many.")
         var limit: UInt32 = 100
 
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let changes = try await session.client.directory.changes(pageSize: limit).changes
+            let changes = try await session.client.directory.auditLog().collect(limit: Int(limit))
             var table = Table("NUMBER", "AT", "BY", "FROM", "WHAT", "CHANGED")
             for change in changes {
                 table.add(

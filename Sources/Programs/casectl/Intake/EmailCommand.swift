@@ -25,19 +25,20 @@ struct EmailCommand: AsyncParsableCommand {
             abstract: "List unsent emails, oldest first, with the reason."
         )
 
-        @Option(help: "At most this many, 1 to 500.")
+        @Option(help: "At most this many.")
         var limit: UInt32 = 100
 
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mails = try await session.client.cases.mails(pageSize: limit)
+            let mails = try await session.client.cases.outbox().collect(limit: Int(limit))
             try session.show(
-                mails.mails,
+                mails,
                 columns: ["case_id", "entry", "since", "tries", "next_at", "problem"]
             )
-            guard session.format == .table, mails.count > mails.mails.count else { return }
-            try Terminal.write("\(mails.mails.count) of \(mails.count)\n")
+            guard session.format == .table, mails.count == limit else { return }
+            let total = try await session.client.cases.mails(pageSize: 1).count
+            if total > limit { try Terminal.write("\(limit) of \(total)\n") }
         }
     }
 

@@ -37,13 +37,13 @@ struct IntakeCommand: AsyncParsableCommand {
                 """
         )
 
-        @Option(help: "At most this many, 1 to 500.")
+        @Option(help: "At most this many.")
         var limit: UInt32 = 100
 
         @OptionGroup var global: GlobalOptions
 
         func run(_ session: Session) async throws {
-            let mails = try await session.client.intake.refusedMails(pageSize: limit).mails
+            let mails = try await session.client.intake.rejected().collect(limit: Int(limit))
             try session.show(mails, columns: ["at", "from", "reason"])
         }
     }
