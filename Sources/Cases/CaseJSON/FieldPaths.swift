@@ -14,7 +14,7 @@ extension MessageType {
                 if let found = spellings.first(where: part.has) { return part.path + found }
             }
             for part in level {
-                if let map = part.map(withKey: name) { return "\(part.path)\(map).\(name)" }
+                if let found = part.value(named: name) { return part.path + found }
             }
             level = level.flatMap(\.parts)
         }
@@ -45,11 +45,17 @@ extension MessageType {
             return field.oneof == nil || raw.contains { $0.number == field.number }
         }
 
-        func map(withKey key: String) -> String? {
+        /// The path to a setting's or a custom field's value, in a map or beside its `name`.
+        func value(named key: String) -> String? {
+            if let name = type.fields["name"], type.fields["value"] != nil,
+                raw.contains(where: { $0.number == name.number && $0.text == key })
+            {
+                return "value"
+            }
             for field in type.fields.all {
                 guard case .map = field.kind else { continue }
                 if raw.contains(where: { $0.number == field.number && $0.pair.name == key }) {
-                    return field.name
+                    return "\(field.name).\(key)"
                 }
             }
             return nil

@@ -135,6 +135,8 @@ import Testing
         #expect(try path("fields.plan", update) == "update.fields.plan")
         #expect(try path("plan", update) == "update.fields.plan")
         #expect(try path("title.length", update) == nil)
+        let setting = try read(#"{"name": "signature", "value": "a"}"#, as: "SetSettingRequest")
+        #expect(APISchema.shared["SetSettingRequest"].path(to: "signature", in: setting) == "value")
     }
 
     @Test(arguments: [

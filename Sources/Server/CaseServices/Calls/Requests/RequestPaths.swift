@@ -15,7 +15,8 @@ extension RPCStatus {
             let path = method.request.path(to: detail.field, in: call.message),
             path != detail.field
         else { return self }
-        let isNamed = message.hasPrefix("\(detail.field): ")
+        // A setting's name says more to a person than `value`.
+        let isNamed = path != "value" && message.hasPrefix("\(detail.field): ")
         let text = isNamed ? path + String(message.dropFirst(detail.field.count)) : message
         detail.field = path
         return RPCStatus(WireError(code: code.rawValue, message: text, detail: detail))
