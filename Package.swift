@@ -37,6 +37,7 @@ let base = [
     system("CStemmer", pkgConfig: nil, apt: "libstemmer-dev"),
     system("CZlib", pkgConfig: "zlib", apt: "zlib1g-dev"),
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/Base/EmbedFiles"),
+    library("Sources/Base/BinaryCoding", uses: ["Primitives"]),
     library("Sources/Base/CommonMark", uses: ["CCmark"]),
     library("Sources/Base/Curl", uses: ["CCurl"]),
     library("Sources/Base/Primitives", uses: ["COpenSSL"]),
@@ -68,9 +69,9 @@ let network = [
 ]
 
 let cluster = [
-    library("Sources/Cluster/RaftCore", uses: ["Primitives"]),
-    library("Sources/Cluster/ReplicationLog", uses: ["Primitives", "RaftCore"]),
-    library("Sources/Cluster/ReplicaDriver", uses: ["Primitives", "RaftCore"]),
+    library("Sources/Cluster/RaftCore", uses: ["BinaryCoding", "Primitives"]),
+    library("Sources/Cluster/ReplicationLog", uses: ["BinaryCoding", "Primitives", "RaftCore"]),
+    library("Sources/Cluster/ReplicaDriver", uses: ["BinaryCoding", "Primitives", "RaftCore"]),
     library(
         "Sources/Cluster/ReplicaStore",
         uses: ["CSQLiteSettings", "Primitives", "GRDB", "GRDBSQLite"]
@@ -78,7 +79,8 @@ let cluster = [
     library(
         "Sources/Cluster/ShardRuntime",
         uses: [
-            "HTTP2Transport", "Primitives", "RPC", "RPCServer", "RaftCore", "ReplicaDriver",
+            "BinaryCoding", "HTTP2Transport", "Primitives", "RPC", "RPCServer", "RaftCore",
+            "ReplicaDriver",
             "ReplicaStore", "ReplicationLog", "Logging", "NIOCore", "NIOPosix",
         ]
     ),
@@ -89,10 +91,10 @@ let cases = [
     library("Sources/Cases/CaseJSON", uses: ["CJansson", "CaseAPI", "Primitives"]),
     library("Sources/Cases/CaseLabels", uses: ["CaseAPI", "Translations"]),
     library("Sources/Cases/CaseKnowledge", uses: ["Primitives"]),
-    library("Sources/Cases/CaseModel", uses: ["CaseAPI", "Primitives"]),
+    library("Sources/Cases/CaseModel", uses: ["BinaryCoding", "CaseAPI", "Primitives"]),
     library(
         "Sources/Cases/CaseDirectory",
-        uses: ["CaseAPI", "CaseModel", "Primitives", "WordMatch"]
+        uses: ["BinaryCoding", "CaseAPI", "CaseModel", "Primitives", "WordMatch"]
     ),
     library(
         "Sources/Cases/CaseCoordinator",
@@ -101,7 +103,8 @@ let cases = [
     library(
         "Sources/Cases/CaseStore",
         uses: [
-            "CaseAPI", "CaseCoordinator", "CaseDirectory", "CaseModel", "CommonMark", "Primitives",
+            "BinaryCoding", "CaseAPI", "CaseCoordinator", "CaseDirectory", "CaseModel",
+            "CommonMark", "Primitives",
             "RaftCore", "ReplicaStore", "WordMatch", "GRDB", "GRDBSQLite",
         ]
     ),
@@ -132,7 +135,8 @@ let server = [
     library(
         "Sources/Server/CaseServices",
         uses: [
-            "CCurl", "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator", "CaseDirectory",
+            "BinaryCoding", "CCurl", "CPhoneNumber", "CaseAPI", "CaseBackup", "CaseCoordinator",
+            "CaseDirectory",
             "CaseJSON", "CaseKnowledge", "CaseLabels", "CaseModel", "CaseRuntime", "CaseStore",
             "CommonMark", "Curl", "HTTP2Server", "HTTP2Transport", "Mail", "Primitives", "RPC",
             "RPCServer", "ReplicaStore", "ShardRuntime", "Translations", "WordMatch", "Logging",
@@ -232,6 +236,10 @@ let support = [
 ]
 
 let moduleTests = [
+    suite(
+        "Tests/Modules/Base/BinaryCodingTests",
+        uses: ["BinaryCoding", "Primitives", "TestTraits"]
+    ),
     suite("Tests/Modules/Base/CommonMarkTests", uses: ["CommonMark", "TestSupport", "TestTraits"]),
     suite("Tests/Modules/Base/PrimitivesTests", uses: ["Primitives", "TestTraits"]),
     suite("Tests/Modules/Base/TranslationsTests", uses: ["Translations", "TestTraits"]),
@@ -254,7 +262,8 @@ let moduleTests = [
     suite(
         "Tests/Modules/Cases/CaseRuntimeTests",
         uses: [
-            "CaseAPI", "CaseModel", "CaseRuntime", "CaseStore", "DiskSimulator", "Primitives",
+            "BinaryCoding", "CaseAPI", "CaseModel", "CaseRuntime", "CaseStore", "DiskSimulator",
+            "Primitives",
             "RaftCore", "ReplicaDriver", "ReplicaStore", "ReplicationLog", "ShardRuntime",
             "TestSupport", "TestTraits", "NIOCore", "NIOPosix",
         ]
@@ -298,7 +307,7 @@ let moduleTests = [
     ),
     suite(
         "Tests/Modules/Cluster/RaftCoreTests",
-        uses: ["Primitives", "RaftCore", "TestSupport", "TestTraits"]
+        uses: ["BinaryCoding", "Primitives", "RaftCore", "TestSupport", "TestTraits"]
     ),
     suite(
         "Tests/Modules/Cluster/ReplicaDriverTests",
@@ -306,7 +315,10 @@ let moduleTests = [
     ),
     suite(
         "Tests/Modules/Cluster/ReplicationLogTests",
-        uses: ["DiskSimulator", "Primitives", "RaftCore", "ReplicationLog", "TestTraits"]
+        uses: [
+            "BinaryCoding", "DiskSimulator", "Primitives", "RaftCore", "ReplicationLog",
+            "TestTraits",
+        ]
     ),
     suite(
         "Tests/Modules/Cluster/ShardRuntimeTests",
@@ -332,7 +344,8 @@ let moduleTests = [
     suite(
         "Tests/Modules/Server/CaseServerTests",
         uses: [
-            "CaseAPI", "CaseDirectory", "CaseModel", "CaseServer", "CaseServices", "CaseStore",
+            "BinaryCoding", "CaseAPI", "CaseDirectory", "CaseModel", "CaseServer", "CaseServices",
+            "CaseStore",
             "DiskSimulator", "HTTP2Server", "HTTP2Transport", "Mail", "Primitives",
             "ProcessSupport", "RPC", "RPCServer", "RaftCore", "ReplicaStore", "ReplicationLog",
             "ShardRuntime", "TestSupport", "TestTraits", "Logging", "NIOCore", "NIOPosix",
@@ -370,7 +383,7 @@ let routes = [
 let simulation = [
     library(
         "Tests/Simulation/NaiveShard",
-        uses: ["CaseCoordinator", "CaseDirectory", "CaseModel", "Primitives"]
+        uses: ["BinaryCoding", "CaseCoordinator", "CaseDirectory", "CaseModel", "Primitives"]
     ),
     library("Tests/Simulation/HistoryChecker", uses: ["CaseModel", "Primitives"]),
     library("Tests/Simulation/DiskSimulator", uses: ["Primitives", "ReplicationLog"]),
@@ -478,7 +491,7 @@ if Context.environment["CASECLUSTER_FAULTS"] == "1" {
 // build. A module is optimised, with its assertions on, only if the tests save more time than the
 // compiler spends: Mail, for one, would cost 90 s and save 55. Debug information costs a fifth of the
 // time, so it needs CASECLUSTER_DEBUG_INFO=1.
-let optimised: Set = ["CommonMark", "DiskSimulator", "Primitives", "WordMatch"]
+let optimised: Set = ["BinaryCoding", "CommonMark", "DiskSimulator", "Primitives", "WordMatch"]
 for target in package.targets where target.type != .system && target.type != .plugin {
     var flags =
         Context.environment["CASECLUSTER_DEBUG_INFO"] == "1" ? [] : ["-Xfrontend", "-gnone"]

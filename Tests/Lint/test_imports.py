@@ -9,7 +9,7 @@ from cluster import ROOT
 
 LAYERS = {"Base": 0, "Network": 1, "Cluster": 2, "Cases": 3, "Server": 4, "Clients": 4, "Programs": 5, "Tests": 6}
 # These modules have no clock, files, network or threads, so a seed replays them exactly. COpenSSL is there for hashes, and CStemmer for stems.
-PURE = {"Primitives", "RaftCore", "ReplicaDriver", "CaseAPI", "CaseModel", "CaseDirectory", "CaseCoordinator", "CaseKnowledge", "WordMatch"}
+PURE = {"Primitives", "BinaryCoding", "RaftCore", "ReplicaDriver", "CaseAPI", "CaseModel", "CaseDirectory", "CaseCoordinator", "CaseKnowledge", "WordMatch"}
 PURE_MAY_IMPORT = PURE | {"COpenSSL", "CStemmer"}
 
 
@@ -45,6 +45,13 @@ def test_no_dependency_points_to_a_higher_layer(targets):
 
 def test_the_client_holds_no_server_code(targets):
     assert reached(targets, "CaseClient") == {"CaseAPI", "RPC", "HTTP2Transport", "Primitives", "CNghttp2", "COpenSSL"}
+
+
+def test_the_client_has_under_11000_handwritten_lines(targets):
+    """Everybody who uses the client compiles these lines. Generate what the protocol describes, and keep out what only nodes need."""
+    sources = [path for name in {"CaseClient", *reached(targets, "CaseClient")} for path in ROOT.glob(f"Sources/*/{name}/**/*")
+               if path.suffix in (".swift", ".c", ".h") and "Generated" not in path.parts]
+    assert 5_000 < sum(path.read_text().count("\n") for path in sources) < 11_000
 
 
 def test_the_client_guards_what_only_linux_has(targets):

@@ -1,3 +1,4 @@
+import BinaryCoding
 import Primitives
 
 /// The database row that records one change to a case. It holds the exact bytes that are stored and

@@ -1,3 +1,4 @@
+import BinaryCoding
 import CaseModel
 import Primitives
 import ReplicaStore

@@ -1,3 +1,4 @@
+import BinaryCoding
 import Primitives
 
 /// A state machine snapshot that replaces the log up to `id.index`.

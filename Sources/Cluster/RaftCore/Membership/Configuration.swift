@@ -1,3 +1,4 @@
+import BinaryCoding
 import Primitives
 
 /// The voters and learners of a group. This is Raft's only source of truth for membership.

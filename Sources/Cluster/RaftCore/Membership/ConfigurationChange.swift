@@ -1,3 +1,4 @@
+import BinaryCoding
 import Primitives
 
 /// A membership change. It is the payload of a `.configurationChange` entry.

@@ -1,3 +1,4 @@
+import BinaryCoding
 import Primitives
 
 /// Membership changes. See section 6 of the Raft paper and chapter 4 of the thesis. A change takes

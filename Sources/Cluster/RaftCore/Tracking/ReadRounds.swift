@@ -1,3 +1,4 @@
+import BinaryCoding
 import Primitives
 
 /// Tracks a leader's pending linearizable reads. Before serving them, the leader confirms its

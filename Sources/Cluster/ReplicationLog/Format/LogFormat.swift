@@ -1,3 +1,4 @@
+import BinaryCoding
 import Primitives
 
 /// The constants of the on-disk format, which is specified in `Protocol/Specs/log.md`.

@@ -1,3 +1,4 @@
+import BinaryCoding
 import Primitives
 
 /// The contents of the log's metadata file.

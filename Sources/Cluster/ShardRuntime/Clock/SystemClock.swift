@@ -1,5 +1,6 @@
 import Glibc
 import Primitives
+import ReplicaDriver
 import Synchronization
 
 /// A machine's own clocks.

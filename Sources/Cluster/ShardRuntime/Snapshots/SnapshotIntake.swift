@@ -1,3 +1,4 @@
+import BinaryCoding
 import NIOPosix
 import Primitives
 import RPC

@@ -1,3 +1,4 @@
+import BinaryCoding
 import CaseStore
 import NIOCore
 import NIOPosix

@@ -1,3 +1,4 @@
+import BinaryCoding
 import DiskSimulator
 import Primitives
 import RaftCore

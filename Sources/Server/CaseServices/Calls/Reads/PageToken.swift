@@ -1,3 +1,4 @@
+import BinaryCoding
 import CaseAPI
 import CaseModel
 import Primitives

@@ -1,3 +1,4 @@
+import BinaryCoding
 import CaseAPI
 import CaseDirectory
 import CaseModel

@@ -1,3 +1,4 @@
+import BinaryCoding
 import CaseAPI
 import Foundation
 import NIOCore

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Writes a positional binary format for data that never gains fields: Raft messages, log records,
 /// sealed tokens and hash inputs. Commands, rows and queries use `ProtoWriter`.
 ///

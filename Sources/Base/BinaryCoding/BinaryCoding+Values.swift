@@ -1,3 +1,5 @@
+import Primitives
+
 // Canonical encodings of the primitive types, and default encodings for `RawRepresentable` ids and
 // enums.
 

@@ -1,3 +1,5 @@
+import Primitives
+
 /// Derives a node's time from wall clock and monotonic clock readings, and protects it from clock
 /// jumps. The caller reads the clocks.
 ///

@@ -1,4 +1,5 @@
 import Primitives
+import ReplicaDriver
 import TestTraits
 import Testing
 
