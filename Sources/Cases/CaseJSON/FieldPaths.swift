@@ -21,8 +21,14 @@ extension MessageType {
         return nil
     }
 
+    /// The longest start of `path` that leads to a field of this message. May be empty.
+    package func declaredPart(of path: String) -> String {
+        guard !declares(path) else { return path }
+        return path.lastIndex(of: ".").map { declaredPart(of: String(path[..<$0])) } ?? ""
+    }
+
     /// True if `path` leads to a field of this message, or of one that it holds.
-    package func declares(_ path: String) -> Bool {
+    func declares(_ path: String) -> Bool {
         guard let field = fields[path.firstKey] else { return false }
         guard let dot = path.firstIndex(of: ".") else { return true }
         switch field.kind {

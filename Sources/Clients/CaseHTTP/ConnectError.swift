@@ -64,7 +64,7 @@ struct ConnectError: Error {
             )
         default:
             self.init(failure: RPCStatus(outcomeOf: error))
-            if request?.declares(detail.field) != true { detail.field = "" }
+            detail.field = request?.declaredPart(of: detail.field) ?? ""
         }
     }
 

@@ -161,7 +161,7 @@ extension SystemState {
         by actor: PrincipalID?
     ) throws(SystemRefusal) -> String {
         guard let entry = principal(id), entry.role.mayOwn else {
-            throw .notFound(field: "presence.principal", id: id.rawValue)
+            throw .notFound(field: "name", id: id.rawValue)
         }
         let old = presenceRecord(of: id)
         let isNew = old?.presence ?? .offline != presence

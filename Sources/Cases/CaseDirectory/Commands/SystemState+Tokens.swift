@@ -38,7 +38,7 @@ extension SystemState {
             throw .invalid(field: "token.kind", reason: "a session begins by signing in")
         }
         guard let entry = principal(token.principal) else {
-            throw .notFound(field: "token.principal", id: token.principal.rawValue)
+            throw .notFound(field: "principal", id: token.principal.rawValue)
         }
         if let known = self.token(token.id), known.isRepeat(of: token), known.role == entry.role {
             return token.id

@@ -51,7 +51,7 @@ extension ProfileRecord {
         next.updatedAt = time
         next.record(command, since: self, at: time)
         guard !next.identities.isEmpty else {
-            throw .invalid(field: "identities", reason: "one must remain")
+            throw .invalid(field: "remove_identities", reason: "one must remain")
         }
         try Self.require(next.identities.count, "identities", max: ProfileLimits.identitiesMax)
         try Self.require(next.notes.count, "notes", max: ProfileLimits.notesMax)

@@ -311,7 +311,7 @@ import Testing
         #expect(eva == nil)
         #expect(cluster.state.presence(of: anna) == .away)
         let nobody = cluster.apply(.setPresence(TestCluster.admin, .away)).refusal
-        #expect(nobody == .notFound(field: "presence.principal", id: "root"))
+        #expect(nobody == .notFound(field: "name", id: "root"))
         cluster.must(.removePrincipal(anna))
         #expect(cluster.state.presences.isEmpty)
         #expect(cluster.state.agentFacts(anna) == nil)

@@ -141,7 +141,7 @@ import Testing
         var stranger = token("t3")
         stranger.principal = PrincipalID("nobody")
         let unknown = cluster.apply(.issueToken(stranger)).refusal
-        #expect(unknown == .notFound(field: "token.principal", id: "nobody"))
+        #expect(unknown == .notFound(field: "principal", id: "nobody"))
         let past = cluster.apply(.issueToken(token("t4", expiresAt: cluster.now))).refusal
         #expect(past == .invalid(field: "token.expires_at", reason: "has passed"))
         let gone = cluster.apply(.revokeToken("t9")).refusal

@@ -135,6 +135,9 @@ import Testing
         #expect(try path("fields.plan", update) == "update.fields.plan")
         #expect(try path("plan", update) == "update.fields.plan")
         #expect(try path("title.length", update) == nil)
+        let trigger = APISchema.shared["PutTriggerRequest"]
+        #expect(trigger.declaredPart(of: "trigger.conditions") == "trigger")
+        #expect(trigger.declaredPart(of: "boundary") == "")
         let setting = try read(#"{"name": "signature", "value": "a"}"#, as: "SetSettingRequest")
         #expect(APISchema.shared["SetSettingRequest"].path(to: "signature", in: setting) == "value")
     }

@@ -88,7 +88,7 @@ import Testing
     }
 
     @Test func aProfileKeepsOneToSixteenIdentities() throws {
-        let noneLeft = CaseRefusal.invalid(field: "identities", reason: "one must remain")
+        let noneLeft = CaseRefusal.invalid(field: "remove_identities", reason: "one must remain")
         let leave = ProfileAction.change(ProfileChange(removeIdentities: [home]))
         #expect(throws: noneLeft) { try run(leave) }
         #expect(throws: noneLeft) { try run(merge, leave, .undoMerge(0)) }
