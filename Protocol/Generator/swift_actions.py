@@ -12,8 +12,11 @@ from swift_text import block, camel, generated, listed, source, switch, write
 from swift_types import TYPES
 
 # The first of these fields that an action has is its text in casectl: the last argument, or --text.
-TEXTS = ["text", "message", "reason", "remarks"]
+TEXTS = ["text", "message", "reason", "remarks", "notes", "tag"]
 MODEL = TYPES[".casecluster.node.CaseAction"]
+NAMES = {name for name, _, _ in TYPES[".casecluster.node.ActionName"].values}
+# A node makes these two into other actions, so no entry or event has their names.
+COMPOSED = {"macro", "noReplyNeeded"}
 
 
 def literal(value):
@@ -95,6 +98,8 @@ class Action:
         self.text = next((a for name in TEXTS for a in self.arguments if a.name == name), None)
         self.function, *labels = re.findall(r"\w+", self.row.function) or [self.name]
         self.labels = labels + [a.name for a in self.arguments[len(labels):]]
+        if self.name not in NAMES | COMPOSED:
+            sys.exit(f"{self.label}: is no ActionName in command.proto, so a case's actions and entries would have another word for it")
         unknown = {*self.row.required, *self.row.asked} - {f.described.name for f in member.target.fields}
         if unknown or not self.row.group or not member.doc:
             sys.exit(f"{self.label}: " + (f"has no field {min(unknown)}" if unknown else "needs a comment and a group"))
@@ -187,6 +192,8 @@ def sources():
     yield file("CaseDesk", ["Translations"], block("extension ActionButton {", listed("static let all = [", buttons, "]")))
     checks = ['case nil: throw RequestError("action", "is required, or is not known here")', *(a.check() for a in actions)]
     yield file("CaseServices", ["CaseAPI", "CaseModel", "Primitives"], block("extension ExecuteRequest {", [
+        "/// The actions that `Execute` takes. The others are the system's, or steps of other calls.",
+        *listed("static let actionNames: Set<ActionName> = [", [f".{a.name}" for a in actions if a.name in NAMES], "]"), "",
         "/// The action, checked field by field, with names resolved in the directory.",
         *block("package func caseAction(directory: some DirectoryLookup) throws(RequestError) -> CaseAction {", switch("action", checks))]))
 

@@ -157,7 +157,9 @@ class Enumeration(Type):
         prefix = max(0, len(described.value[0].name) - len("UNSPECIFIED"))
         # In an optional field, Swift would take `.none` for nil.
         self.values = [(re.sub("^none$", "nothing", camel(v.name[prefix:])), v, docs(path + (2, i))) for i, v in enumerate(described.value) if v.number]
-        self.labels = [f'case .{name}: "{v.name[prefix:].lower().replace("_", "-")}"' for name, v, _ in self.values]
+        # An action's label is its key in `ExecuteRequest`.
+        separator = "_" if described.name == "ActionName" else "-"
+        self.labels = [f'case .{name}: "{v.name[prefix:].lower().replace("_", separator)}"' for name, v, _ in self.values]
         self.later = [(name, option(v, "value_since")) for name, v, _ in self.values if option(v, "value_since")]
         self.is_versioned = bool(self.later)
 

@@ -50,6 +50,15 @@ public struct MacroSteps: Hashable, Sendable {
     public init() {}
 }
 
+extension MacroAction {
+    /// A macro that sends `text`, unless it is empty, and runs `steps`.
+    public init(_ steps: MacroSteps, saying text: String) {
+        self.init()
+        (self.text, addTags, removeTags) = (text, steps.addTags, steps.removeTags)
+        (priority, queue, status) = (steps.priority, steps.queue, steps.status)
+    }
+}
+
 extension MacroSteps {
     /// The statuses that a macro can set.
     public static let statuses: [CaseStatus] = [.pending, .resolved]

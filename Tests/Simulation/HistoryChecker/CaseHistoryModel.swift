@@ -169,7 +169,7 @@ package struct CaseHistoryModel: SequentialModel {
         guard case .command(let command) = input else { return nil }
         let facts = facts(of: state, command)
         switch CaseMachine.step(state.record, command, at: Self.now, facts: facts, newID: id) {
-        case .success: return nil
+        case .success, .failure(.unchanged): return nil
         case .failure(let refusal): return refusal
         }
     }
@@ -235,6 +235,9 @@ package struct CaseHistoryModel: SequentialModel {
         case .success(let step):
             guard output == nil || output == answer(step.receipt) else { return nil }
             return State(record: timeless(step.record), gone: state.gone)
+        case .failure(.unchanged):
+            let expected = state.record.map { answer($0.unchangedReceipt(at: Self.now)) }
+            return output == nil || output == expected ? state : nil
         case .failure(let refusal):
             return output == nil || output == .refused(refusal) ? state : nil
         }

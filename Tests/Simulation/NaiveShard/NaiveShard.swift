@@ -481,7 +481,9 @@ struct NaiveShard {
             newNumber: CaseNumber(rawValue: number)
         )
         switch CaseMachine.step(old, command, at: now, facts: facts, newID: newID) {
-        case .failure(let refusal): return .refused(refusal)
+        case .failure(let refusal):
+            guard refusal == .unchanged, let old else { return .refused(refusal) }
+            return .accepted(old.unchangedReceipt(at: now))
         case .success(let step)
         where
             (old?.queue != step.record.queue || command.action == .restore

@@ -86,8 +86,11 @@ extension ProtoEnumeration {
     /// Parses a label, also as JSON spells it: `ai_agent`. Returns nil if it is unknown.
     public init?(label: String) {
         let hyphenated = String(label.map { $0 == "_" ? "-" : $0 })
+        let underscored = String(label.map { $0 == "-" ? "_" : $0 })
         guard
-            let found = Self.allCases.first(where: { $0.label == label || $0.label == hyphenated })
+            let found = Self.allCases.first(where: {
+                $0.label == hyphenated || $0.label == underscored
+            })
         else { return nil }
         self = found
     }

@@ -10,6 +10,8 @@ extension AssistantListRequest: PagedRequest {}
 
 extension AssistedCasesRequest: PagedRequest {}
 
+extension BulkRequest: KeyedRequest {}
+
 extension ChangeCustomerRequest: KeyedRequest {}
 
 extension ChangesRequest: PagedRequest {}
@@ -17,6 +19,8 @@ extension ChangesRequest: PagedRequest {}
 extension CreateRequest: KeyedRequest {}
 
 extension ExecuteRequest: KeyedRequest {}
+
+extension ExportCustomerRequest: PagedRequest {}
 
 extension FindCustomersRequest: PagedRequest {}
 
@@ -168,6 +172,8 @@ extension Widget: CallMessage {
     public init() { self.init(name: "") }
 }
 
+extension ReassignAllRequest: PagedRequest {}
+
 extension RefusedRequest: PagedRequest {}
 
 extension RemoveViewRequest: KeyedRequest {}
@@ -216,6 +222,8 @@ extension AssistedCasesResponse: PagedResponse {}
 
 extension ChangesResponse: PagedResponse {}
 
+extension CustomerExport: PagedResponse {}
+
 extension CustomerResponse: PagedResponse {}
 
 extension FindCustomersResponse: PagedResponse {}
@@ -261,6 +269,8 @@ extension NightsResponse: PagedResponse {}
 extension OpenQuestionsResponse: PagedResponse {}
 
 extension PublicArticles: PagedResponse {}
+
+extension ReassignAllResponse: PagedResponse {}
 
 extension RefusedResponse: PagedResponse {}
 

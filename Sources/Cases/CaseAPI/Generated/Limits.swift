@@ -40,6 +40,7 @@ package enum RequestLimits {
     package static let recipientsMax = 64
     package static let tagsMax = 64
     package static let alternativesMax = 100
+    package static let bulkCasesMax = 100
     package static let choicesMax = 200
     package static let holidaysMax = 200
     package static let linksMax = 256
@@ -161,6 +162,31 @@ extension Brand {
     }
 }
 
+extension BulkCase {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.id.utf8.count, "id", max: 320)
+    }
+}
+
+extension BulkRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.idempotencyKey.utf8.count, "idempotency_key", max: 320)
+        try LimitCheck.items(self.cases.count, "cases", max: 100)
+        try LimitCheck.messages(self.cases, "cases")
+        switch self.action {
+        case .reply(let value): try LimitCheck.message(value, "reply")
+        case .macro(let value): try LimitCheck.message(value, "macro")
+        case .note(let value): try LimitCheck.message(value, "note")
+        case .update(let value): try LimitCheck.message(value, "update")
+        case .assign(let value): try LimitCheck.message(value, "assign")
+        case .resolve(let value): try LimitCheck.message(value, "resolve")
+        case .close(let value): try LimitCheck.message(value, "close")
+        case .delete(let value): try LimitCheck.message(value, "delete")
+        default: break
+        }
+    }
+}
+
 extension CaseLink {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.size(self.caseIDText.utf8.count, "case_id", max: 320)
@@ -192,6 +218,12 @@ extension ChangesRequest {
 extension ChecksumsRequest {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.items(self.shards.count, "shards", max: 1024)
+    }
+}
+
+extension CloseAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.notes.utf8.count, "notes", max: 262144)
     }
 }
 
@@ -328,6 +360,7 @@ extension ExecuteRequest {
         switch self.action {
         case .comment(let value): try LimitCheck.message(value, "comment")
         case .scheduleReply(let value): try LimitCheck.message(value, "schedule_reply")
+        case .macro(let value): try LimitCheck.message(value, "macro")
         case .note(let value): try LimitCheck.message(value, "note")
         case .draft(let value): try LimitCheck.message(value, "draft")
         case .requestInfo(let value): try LimitCheck.message(value, "request_info")
@@ -359,6 +392,13 @@ extension ExecuteRequest {
         case .review(let value): try LimitCheck.message(value, "review")
         default: break
         }
+    }
+}
+
+extension ExportCustomerRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.customer.utf8.count, "customer", max: 320)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
     }
 }
 
@@ -500,6 +540,18 @@ extension ListRequest {
         try LimitCheck.size(self.needsHelpFrom.utf8.count, "needs_help_from", max: 320)
         try LimitCheck.size(self.words.utf8.count, "words", max: 256)
         try LimitCheck.size(self.externalID.utf8.count, "external_id", max: 320)
+    }
+}
+
+extension MacroAction {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.name.utf8.count, "name", max: 256)
+        try LimitCheck.size(self.text.utf8.count, "text", max: 262144)
+        try LimitCheck.items(self.addTags.count, "add_tags", max: 64)
+        try LimitCheck.sizes(self.addTags, "add_tags", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.removeTags.count, "remove_tags", max: 64)
+        try LimitCheck.sizes(self.removeTags, "remove_tags", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
     }
 }
 
@@ -828,6 +880,15 @@ extension ReasonAction {
     }
 }
 
+extension ReassignAllRequest {
+    public func checkLimits() throws(RequestFault) {
+        try LimitCheck.size(self.assignee.utf8.count, "assignee", max: 320)
+        try LimitCheck.size(self.to.utf8.count, "to", max: 320)
+        try LimitCheck.size(self.reason.utf8.count, "reason", max: 262144)
+        try LimitCheck.size(self.pageToken.utf8.count, "page_token", max: 16384)
+    }
+}
+
 extension RedactAction {
     public func checkLimits() throws(RequestFault) {
         try LimitCheck.items(self.words.count, "words", max: 32)
@@ -1124,7 +1185,7 @@ extension Survey {
 
 extension TagAction {
     public func checkLimits() throws(RequestFault) {
-        try LimitCheck.size(self.text.utf8.count, "text", max: 320)
+        try LimitCheck.size(self.tag.utf8.count, "tag", max: 320)
     }
 }
 
@@ -1200,6 +1261,12 @@ extension UpdateAction {
         try LimitCheck.items(self.fields.count, "fields", max: 64)
         try LimitCheck.pairs(self.fields, "fields") { $0.name }
         try LimitCheck.size(self.externalID?.utf8.count ?? 0, "external_id", max: 320)
+        try LimitCheck.items(self.addTags.count, "add_tags", max: 64)
+        try LimitCheck.sizes(self.addTags, "add_tags", max: 320) { $0.utf8.count }
+        try LimitCheck.items(self.removeTags.count, "remove_tags", max: 64)
+        try LimitCheck.sizes(self.removeTags, "remove_tags", max: 320) { $0.utf8.count }
+        try LimitCheck.size(self.queue.utf8.count, "queue", max: 320)
+        try LimitCheck.size(self.assignee?.utf8.count ?? 0, "assignee", max: 320)
     }
 }
 

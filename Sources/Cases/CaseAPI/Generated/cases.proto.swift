@@ -2,6 +2,67 @@
 
 import Primitives
 
+/// The outcome of an action on one of several cases.
+public enum BulkOutcome: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The action was done, now or earlier under the same idempotency key, or the case needed no change.
+    case done = 1
+    /// A rule refused the action. The same idempotency key gets the same refusal.
+    case refused = 2
+    /// This call did nothing to the case. The error says whether a retry can help.
+    case failed = 3
+    /// The action may have been done. Repeat the call with the same idempotency key.
+    case unknown = 4
+
+    public var label: String {
+        switch self {
+        case .done: "done"
+        case .refused: "refused"
+        case .failed: "failed"
+        case .unknown: "unknown"
+        }
+    }
+}
+
+/// The class of an error. The numbers are gRPC's status codes.
+public enum ErrorCode: UInt8, ProtoEnumeration {
+    public typealias RawValue = UInt8
+
+    /// The request is invalid.
+    case invalidArgument = 3
+    /// The case does not exist, or the caller may not see it.
+    case notFound = 5
+    /// The idempotency key was used for another request.
+    case alreadyExists = 6
+    /// The caller lacks the permission.
+    case permissionDenied = 7
+    /// A limit is reached. Try again later.
+    case resourceExhausted = 8
+    /// The case's state does not allow the action.
+    case failedPrecondition = 9
+    /// The case has changed since the caller read it.
+    case aborted = 10
+    /// The cluster can't do it right now. Try again.
+    case unavailable = 14
+    /// The token is no longer valid.
+    case unauthenticated = 16
+
+    public var label: String {
+        switch self {
+        case .invalidArgument: "invalid-argument"
+        case .notFound: "not-found"
+        case .alreadyExists: "already-exists"
+        case .permissionDenied: "permission-denied"
+        case .resourceExhausted: "resource-exhausted"
+        case .failedPrecondition: "failed-precondition"
+        case .aborted: "aborted"
+        case .unavailable: "unavailable"
+        case .unauthenticated: "unauthenticated"
+        }
+    }
+}
+
 /// A new case.
 public struct CreateRequest: Hashable, Sendable, CallMessage, CustomReflectable {
     struct Fields: Hashable, Sendable {
@@ -196,6 +257,11 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case sendScheduledReply(SendScheduledAction)
         /// Cancel the scheduled reply; it stays on the case as a draft.
         case cancelScheduledReply(CancelScheduledAction)
+        /// Send a saved reply to the customer, and run its steps.
+        ///
+        /// The reply, the status, the tags, the priority and the queue are one change. If one of them is
+        /// refused, nothing happens.
+        case macro(MacroAction)
         /// Write an internal note, which only staff can read.
         ///
         /// @name mentions a colleague who may read the case, and puts it into their list of mentions.
@@ -213,7 +279,10 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         case forward(ForwardAction)
         /// As the customer, rate a resolved or closed case. The rating can be changed until the case closes.
         case submitSurvey(Survey)
-        /// Offer an unassigned case to an agent.
+        /// Assign a case to an agent.
+        ///
+        /// A supervisor offers an unassigned case to an available agent. On a case that has an assignee,
+        /// this is a `reassign`. For an agent it is always a `transfer_to_agent`.
         case assign(AgentAction)
         /// Start work on a case that was offered to you.
         case accept(EmptyAction)
@@ -233,6 +302,8 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// Transfer a case to another agent.
         case transferToAgent(AgentAction)
         /// As a supervisor, assign a case to any agent, even above their case limit.
+        ///
+        /// A resolved case stays resolved.
         case reassign(AgentAction)
         /// Undo your transfer of a case to another queue.
         ///
@@ -252,6 +323,10 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// Without a message nothing is sent. If no person has accepted the case, you become its owner,
         /// even above your case limit.
         case proposeSolution(SolutionAction)
+        /// Resolve a case whose last message needs no reply, such as a thank-you.
+        ///
+        /// This is a `resolve` without a message, and the case's history says so.
+        case noReplyNeeded(NoReplyNeededAction)
         /// As the customer, accept the solution; the case closes.
         ///
         /// An optional text is kept as the customer's comment.
@@ -263,7 +338,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// Reopen a resolved case; it returns to its owner.
         case reopen(ReasonAction)
         /// Close a case. Staff must give close notes; customers need none.
-        case close(TextAction)
+        case close(CloseAction)
         /// As the customer, close a resolved case and remove it from your page.
         case withdraw(EmptyAction)
         /// Move a case to the trash.
@@ -297,7 +372,9 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         /// quotations, and the raw emails that hold them go. The audit trail is kept. A follow-up, and a
         /// case that was split off, are not changed.
         case redact(RedactAction)
-        /// Change a case's fields; the others keep their values.
+        /// Change a case's fields, tags, queue and assignee; the others keep their values.
+        ///
+        /// All of it is one change. If one part is refused, nothing happens.
         case update(UpdateAction)
         /// Add a tag.
         case addTag(TagAction)
@@ -336,6 +413,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         internal var idempotencyKey: String = ""
         internal var caseIDText: String = ""
         internal var expectedVersion: UInt64?
+        internal var seenVersion: UInt64?
         internal var copyTo: [String] = []
         internal var without: [String] = []
         internal var files: [String] = []
@@ -348,6 +426,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
         internal init() {}
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(460, self.seenVersion)
             writer.optional(191, self.handOver)
             writer.optional(190, self.articles)
             writer.plain(65, self.keepOpen)
@@ -357,6 +436,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .scheduleReply(let value): writer.put(54, value)
             case .sendScheduledReply(let value): writer.put(55, value)
             case .cancelScheduledReply(let value): writer.put(56, value)
+            case .macro(let value): writer.put(44, value)
             case .note(let value): writer.put(11, value)
             case .draft(let value): writer.put(43, value)
             case .requestInfo(let value): writer.put(18, value)
@@ -376,6 +456,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case .waitForExternal(let value): writer.put(19, value)
             case .resume(let value): writer.put(20, value)
             case .proposeSolution(let value): writer.put(21, value)
+            case .noReplyNeeded(let value): writer.put(45, value)
             case .acceptSolution(let value): writer.put(22, value)
             case .rejectSolution(let value): writer.put(23, value)
             case .markRead(let value): writer.put(46, value)
@@ -421,6 +502,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 54: self.action = .scheduleReply(try reader.take())
             case 55: self.action = .sendScheduledReply(try reader.take())
             case 56: self.action = .cancelScheduledReply(try reader.take())
+            case 44: self.action = .macro(try reader.take())
             case 11: self.action = .note(try reader.take())
             case 43: self.action = .draft(try reader.take())
             case 18: self.action = .requestInfo(try reader.take())
@@ -440,6 +522,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 19: self.action = .waitForExternal(try reader.take())
             case 20: self.action = .resume(try reader.take())
             case 21: self.action = .proposeSolution(try reader.take())
+            case 45: self.action = .noReplyNeeded(try reader.take())
             case 22: self.action = .acceptSolution(try reader.take())
             case 23: self.action = .rejectSolution(try reader.take())
             case 46: self.action = .markRead(try reader.take())
@@ -462,11 +545,12 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
             case 51: self.action = .review(try reader.take())
             default: break
             }
-            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 46, 47, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59])
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 34, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 54, 55, 56, 57, 58, 59])
             self.bcc = try reader.repeated(60)
             self.keepOpen = try reader.plain(65)
             self.articles = try reader.known(190)
             self.handOver = try reader.known(191)
+            self.seenVersion = try reader.optional(460)
         }
     }
 
@@ -492,6 +576,13 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public var expectedVersion: UInt64? {
         get { box.value.expectedVersion }
         _modify { Box.makeUnique(&box); yield &box.value.expectedVersion }
+    }
+    /// The case version up to which the caller has read the messages. The action is refused with
+    /// `stale-version` if a message from or to the customer came later, or the customer was changed.
+    /// Other changes do not count.
+    public var seenVersion: UInt64? {
+        get { box.value.seenVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.seenVersion }
     }
     /// CC addresses for a staff comment, question or solution, in addition to the customer's CC list.
     /// The total is limited to 20, and the help desk's own addresses are not allowed.
@@ -550,7 +641,7 @@ public struct ExecuteRequest: Hashable, Sendable, CallMessage, CustomReflectable
     public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 22: "accept_solution", 23: "reject_solution", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "case_id", 3: "expected_version", 460: "seen_version", 4: "copy_to", 5: "without", 6: "files", 7: "only_copy_to", 65: "keep_open", 60: "bcc", 190: "articles", 191: "hand_over", 10: "comment", 54: "schedule_reply", 55: "send_scheduled_reply", 56: "cancel_scheduled_reply", 44: "macro", 11: "note", 43: "draft", 18: "request_info", 52: "forward", 34: "submit_survey", 12: "assign", 13: "accept", 14: "decline", 15: "assign_to_me", 16: "escalate", 26: "transfer_to_queue", 27: "transfer_to_agent", 28: "reassign", 48: "take_back", 47: "helped", 17: "park", 19: "wait_for_external", 20: "resume", 21: "propose_solution", 45: "no_reply_needed", 22: "accept_solution", 23: "reject_solution", 46: "mark_read", 24: "reopen", 25: "close", 42: "withdraw", 29: "delete", 39: "mark_spam", 40: "restore", 41: "erase", 57: "redact", 30: "update", 31: "add_tag", 32: "remove_tag", 33: "link", 49: "mark_sender", 50: "split", 58: "merge", 59: "undo_merge", 51: "review"] }
 
     /// The case's ID or number. Required.
     public var caseID: CaseID? {
@@ -862,22 +953,94 @@ public struct TextAction: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text"] }
 }
 
-/// An action on one tag.
-public struct TagAction: Hashable, Sendable, CallMessage {
-    /// The tag.
-    public var text: String = ""
+/// The arguments for closing a case.
+public struct CloseAction: Hashable, Sendable, CallMessage {
+    /// The close notes, which only staff can read. Staff must give them.
+    public var notes: String = ""
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
-        writer.plain(1, self.text)
+        writer.plain(1, self.notes)
     }
 
     public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
-        self.text = try reader.plain(1)
+        self.notes = try reader.plain(1)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "text"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "notes"] }
+}
+
+/// Resolves a case without a message. It has no arguments.
+public struct NoReplyNeededAction: Hashable, Sendable, CallMessage {
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+    }
+}
+
+/// A reply with steps. Name a saved reply, or give the text and the steps, or do both. Each step needs
+/// the same permission as the action that makes it alone.
+public struct MacroAction: Hashable, Sendable, CallMessage {
+    /// The name of a saved reply. The other fields add to its tags, and replace its other values.
+    public var name: String = ""
+    /// The reply to the customer. `{customer}`, `{first_name}`, `{agent}` and `{number}` are filled in.
+    public var text: String = ""
+    /// The tags to add.
+    public var addTags: [String] = []
+    /// The tags to remove.
+    public var removeTags: [String] = []
+    /// The new priority.
+    public var priority: Priority?
+    /// The queue to transfer the case to. The case is then new, and has no assignee.
+    public var queue: String = ""
+    /// `pending`, which needs a text, or `resolved`, which does not go with a queue.
+    public var status: CaseStatus?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(7, self.status)
+        writer.plain(6, self.queue)
+        writer.optional(5, self.priority)
+        writer.repeated(4, self.removeTags)
+        writer.repeated(3, self.addTags)
+        writer.plain(2, self.text)
+        writer.plain(1, self.name)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.name = try reader.plain(1)
+        self.text = try reader.plain(2)
+        self.addTags = try reader.repeated(3)
+        self.removeTags = try reader.repeated(4)
+        self.priority = try reader.known(5)
+        self.queue = try reader.plain(6)
+        self.status = try reader.known(7)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "name", 2: "text", 3: "add_tags", 4: "remove_tags", 5: "priority", 6: "queue", 7: "status"] }
+}
+
+/// An action on one tag.
+public struct TagAction: Hashable, Sendable, CallMessage {
+    /// The tag.
+    public var tag: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(1, self.tag)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.tag = try reader.plain(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "tag"] }
 }
 
 /// A question to the requester.
@@ -1048,10 +1211,25 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
     /// The case's ID in another system. It alone can also be changed on a closed or archived case. Staff
     /// only.
     public var externalID: String?
+    /// The tags to add. Staff only.
+    public var addTags: [String] = []
+    /// The tags to remove. Staff only.
+    public var removeTags: [String] = []
+    /// The queue. In another queue the case is new, and has no assignee unless `assignee` names one.
+    /// Staff only.
+    public var queue: String = ""
+    /// The assignee's user name, or `me`. The case then has the status assigned, but a resolved case
+    /// stays resolved. Null or an empty text puts an active case back into its queue. An agent can
+    /// assign only to a teammate who is below their case limit. Staff only.
+    public var assignee: String?
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(463, self.assignee)
+        writer.plain(462, self.queue)
+        writer.repeated(461, self.removeTags)
+        writer.repeated(460, self.addTags)
         writer.optional(440, self.externalID)
         writer.repeated(6, self.fields)
         writer.optional(5, self.priority)
@@ -1069,9 +1247,321 @@ public struct UpdateAction: Hashable, Sendable, CallMessage {
         self.priority = try reader.known(5)
         self.fields = try reader.repeated(6)
         self.externalID = try reader.optional(440)
+        self.addTags = try reader.repeated(460)
+        self.removeTags = try reader.repeated(461)
+        self.queue = try reader.plain(462)
+        self.assignee = try reader.optional(463)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "title", 2: "requester_name", 3: "requester_address", 4: "requester_phone", 5: "priority", 6: "fields", 440: "external_id"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "title", 2: "requester_name", 3: "requester_address", 4: "requester_phone", 5: "priority", 6: "fields", 440: "external_id", 460: "add_tags", 461: "remove_tags", 462: "queue", 463: "assignee"] }
+}
+
+/// One action on several cases.
+public struct BulkRequest: Hashable, Sendable, CallMessage, CustomReflectable {
+    public enum Action: Hashable, Sendable {
+        /// Sends the same text to each customer. To fill in their names, use `macro`.
+        case reply(TextAction)
+        /// Sends a reply whose placeholders are filled in for each case, and runs steps.
+        case macro(MacroAction)
+        /// Writes an internal note.
+        case note(TextAction)
+        /// Changes fields, tags, the queue and the assignee.
+        case update(UpdateAction)
+        /// Assigns the cases to an agent.
+        case assign(AgentAction)
+        /// Assigns the cases to the caller, except those that another person has accepted.
+        case assignToMe(EmptyAction)
+        /// Resolves the cases.
+        case resolve(SolutionAction)
+        /// Closes the cases.
+        case close(CloseAction)
+        /// Moves the cases to the trash as spam, and blocks their senders.
+        case markSpam(EmptyAction)
+        /// Moves the cases to the trash.
+        case delete(ReasonAction)
+        /// Restores the cases from the trash.
+        case restore(EmptyAction)
+    }
+
+    struct Fields: Hashable, Sendable {
+        internal var action: Action?
+        internal var idempotencyKey: String = ""
+        internal var cases: [BulkCase] = []
+        internal var keepOpen: Bool = false
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            switch self.action {
+            case .reply(let value): writer.put(10, value)
+            case .macro(let value): writer.put(11, value)
+            case .note(let value): writer.put(12, value)
+            case .update(let value): writer.put(13, value)
+            case .assign(let value): writer.put(14, value)
+            case .assignToMe(let value): writer.put(15, value)
+            case .resolve(let value): writer.put(16, value)
+            case .close(let value): writer.put(17, value)
+            case .markSpam(let value): writer.put(18, value)
+            case .delete(let value): writer.put(19, value)
+            case .restore(let value): writer.put(20, value)
+            case nil: break
+            }
+            writer.plain(3, self.keepOpen)
+            writer.repeated(2, self.cases)
+            writer.plain(1, self.idempotencyKey)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.idempotencyKey = try reader.plain(1)
+            self.cases = try reader.repeated(2)
+            self.keepOpen = try reader.plain(3)
+            _ = try reader.reaches(10)
+            switch reader.field {
+            case 10: self.action = .reply(try reader.take())
+            case 11: self.action = .macro(try reader.take())
+            case 12: self.action = .note(try reader.take())
+            case 13: self.action = .update(try reader.take())
+            case 14: self.action = .assign(try reader.take())
+            case 15: self.action = .assignToMe(try reader.take())
+            case 16: self.action = .resolve(try reader.take())
+            case 17: self.action = .close(try reader.take())
+            case 18: self.action = .markSpam(try reader.take())
+            case 19: self.action = .delete(try reader.take())
+            case 20: self.action = .restore(try reader.take())
+            default: break
+            }
+            try reader.endOneOf([10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20])
+        }
+    }
+
+    var box: Box<Fields>
+
+    public var action: Action? {
+        get { box.value.action }
+        _modify { Box.makeUnique(&box); yield &box.value.action }
+    }
+    /// Makes retries safe for at least 24 hours. Each case's result is kept under this key, also a
+    /// refusal, so try a refused case again with a new key.
+    public var idempotencyKey: String {
+        get { box.value.idempotencyKey }
+        _modify { Box.makeUnique(&box); yield &box.value.idempotencyKey }
+    }
+    /// The cases. One that is named twice is changed once.
+    public var cases: [BulkCase] {
+        get { box.value.cases }
+        _modify { Box.makeUnique(&box); yield &box.value.cases }
+    }
+    /// If true, a reply leaves the cases open instead of setting them to pending.
+    public var keepOpen: Bool {
+        get { box.value.keepOpen }
+        _modify { Box.makeUnique(&box); yield &box.value.keepOpen }
+    }
+
+    public init(
+    ) {
+        box = Box(Fields())
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "idempotency_key", 2: "cases", 3: "keep_open", 10: "reply", 11: "macro", 12: "note", 13: "update", 14: "assign", 15: "assign_to_me", 16: "resolve", 17: "close", 18: "mark_spam", 19: "delete", 20: "restore"] }
+}
+
+/// One case of a bulk action.
+public struct BulkCase: Hashable, Sendable, CallMessage {
+    /// The case's ID, or its number in quotes.
+    public var id: String = ""
+    /// The version that the caller has seen. An action that replies to the case or ends it is refused
+    /// with `stale-version` if a message came later. Other changes do not count.
+    public var version: UInt64?
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.optional(2, self.version)
+        writer.plain(1, self.id)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.id = try reader.plain(1)
+        self.version = try reader.optional(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version"] }
+}
+
+/// The results of a bulk action.
+public struct BulkResponse: Hashable, Sendable, CallMessage {
+    /// One result for each of the request's cases, in their order.
+    public var results: [BulkCaseResult] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(1, self.results)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.results = try reader.repeated(1)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "results"] }
+}
+
+/// The result of an action on one of several cases.
+public struct BulkCaseResult: Hashable, Sendable, CallMessage, CustomReflectable {
+    struct Fields: Hashable, Sendable {
+        internal var id: String = ""
+        internal var outcomeIfKnown: BulkOutcome?
+        internal var receipt: Receipt?
+        internal var error: BulkError?
+
+        internal init() {}
+
+        internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(4, self.error)
+            writer.optional(3, self.receipt)
+            writer.optional(2, self.outcomeIfKnown)
+            writer.plain(1, self.id)
+        }
+
+        internal init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+            self.id = try reader.plain(1)
+            self.outcomeIfKnown = try reader.known(2)
+            self.receipt = try reader.optional(3)
+            self.error = try reader.optional(4)
+        }
+    }
+
+    var box: Box<Fields>
+
+    /// The case, as the request named it.
+    public var id: String {
+        get { box.value.id }
+        _modify { Box.makeUnique(&box); yield &box.value.id }
+    }
+    /// Says whether the action was done.
+    public var outcomeIfKnown: BulkOutcome? {
+        get { box.value.outcomeIfKnown }
+        _modify { Box.makeUnique(&box); yield &box.value.outcomeIfKnown }
+    }
+    /// The case after the action. Null unless the outcome is `done`.
+    public var receipt: Receipt? {
+        get { box.value.receipt }
+        _modify { Box.makeUnique(&box); yield &box.value.receipt }
+    }
+    /// The reason why the action was not done, or may not have been. Null if it was done.
+    public var error: BulkError? {
+        get { box.value.error }
+        _modify { Box.makeUnique(&box); yield &box.value.error }
+    }
+
+    public init(
+    ) {
+        box = Box(Fields())
+    }
+
+    public func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) { box = Box(try Fields(fields: &reader)) }
+    public static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
+    public func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
+    public var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "outcome", 3: "receipt", 4: "error"] }
+
+    /// Says whether the action was done.
+    public var outcome: BulkOutcome {
+        get { outcomeIfKnown ?? (.unknown) }
+        set { outcomeIfKnown = newValue }
+    }
+}
+
+/// The error that `Execute` would give for one case.
+public struct BulkError: Hashable, Sendable, CallMessage {
+    /// The error's class.
+    public var code: ErrorCode?
+    /// The cause, for people to read.
+    public var message: String = ""
+    /// The stable identifier, such as `wrong-status`.
+    public var kind: String = ""
+    /// The field or action that the error refers to. Null if there is none.
+    public var field: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.field)
+        writer.plain(3, self.kind)
+        writer.plain(2, self.message)
+        writer.optional(1, self.code)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.code = try reader.known(1)
+        self.message = try reader.plain(2)
+        self.kind = try reader.plain(3)
+        self.field = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "code", 2: "message", 3: "kind", 4: "field"] }
+}
+
+/// Selects the agent whose cases go to others, as when they are ill.
+public struct ReassignAllRequest: Hashable, Sendable, CallMessage {
+    /// The user name of the agent who has the cases.
+    public var assignee: String = ""
+    /// The colleague who gets the cases, even above their case limit. Without one, the cases go back to
+    /// their queues.
+    public var to: String = ""
+    /// The reason, which each case's history keeps.
+    public var reason: String = ""
+    /// The token from the previous call.
+    public var pageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.pageToken)
+        writer.plain(3, self.reason)
+        writer.plain(2, self.to)
+        writer.plain(1, self.assignee)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.assignee = try reader.plain(1)
+        self.to = try reader.plain(2)
+        self.reason = try reader.plain(3)
+        self.pageToken = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "assignee", 2: "to", 3: "reason", 4: "page_token"] }
+}
+
+/// The cases that one call has tried to move.
+public struct ReassignAllResponse: Hashable, Sendable, CallMessage {
+    /// One result for each case, oldest first. A case that changes meanwhile is refused with
+    /// `stale-version`.
+    public var results: [BulkCaseResult] = []
+    /// The token for the next call. Null if there are no more cases.
+    public var nextPageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(2, self.nextPageToken)
+        writer.repeated(1, self.results)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.results = try reader.repeated(1)
+        self.nextPageToken = try reader.plain(2)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "results", 2: "next_page_token"] }
 }
 
 /// Identifies a case.
@@ -2573,6 +3063,8 @@ public struct GetFileResponse: Hashable, Sendable, CallMessage {
 package enum CasesMethods {
     package static let create = ProtocolMethod<CreateRequest, Receipt>(path: "/casecluster.v1.Cases/Create")
     package static let execute = ProtocolMethod<ExecuteRequest, Receipt>(path: "/casecluster.v1.Cases/Execute")
+    package static let bulk = ProtocolMethod<BulkRequest, BulkResponse>(path: "/casecluster.v1.Cases/Bulk")
+    package static let reassignAll = ProtocolMethod<ReassignAllRequest, ReassignAllResponse>(path: "/casecluster.v1.Cases/ReassignAll")
     package static let get = ProtocolMethod<GetRequest, Case>(path: "/casecluster.v1.Cases/Get")
     package static let list = ProtocolMethod<ListRequest, ListResponse>(path: "/casecluster.v1.Cases/List")
     package static let search = ProtocolMethod<SearchRequest, SearchResponse>(path: "/casecluster.v1.Cases/Search")

@@ -614,6 +614,124 @@ public struct CustomerReceipt: Hashable, Sendable, CallMessage {
     public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "id", 2: "version"] }
 }
 
+/// Selects a page of a customer's export.
+public struct ExportCustomerRequest: Hashable, Sendable, CallMessage {
+    /// The customer: an ID, an email address, a phone number, or the ID of one of their cases.
+    public var customer: String = ""
+    /// The token from the previous page.
+    public var pageToken: String = ""
+    /// The most cases on the page, from 1 to 50. The default is 20. A page also ends at about 3 MiB.
+    public var pageSize: UInt32 = 0
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(3, self.pageSize)
+        writer.plain(2, self.pageToken)
+        writer.plain(1, self.customer)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.customer = try reader.plain(1)
+        self.pageToken = try reader.plain(2)
+        self.pageSize = try reader.plain(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "page_token", 3: "page_size"] }
+}
+
+/// A page of a customer's export.
+public struct CustomerExport: Hashable, Sendable, CallMessage {
+    /// The customer, as `Get` gives them.
+    public var customer: Customer = .init()
+    /// The number of cases on all pages.
+    public var caseCount: UInt64 = 0
+    /// The cases, oldest first. A case that does not fit is also the first of the next page, with the
+    /// rest of its entries and attachments.
+    public var cases: [ExportedCase] = []
+    /// The token for the next page. Null at the end.
+    public var nextPageToken: String = ""
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(4, self.nextPageToken)
+        writer.repeated(3, self.cases)
+        writer.plain(2, self.caseCount)
+        writer.unlessEmpty(1, self.customer)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: Customer = try reader.optional(1) { self.customer = value }
+        self.caseCount = try reader.plain(2)
+        self.cases = try reader.repeated(3)
+        self.nextPageToken = try reader.plain(4)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "customer", 2: "case_count", 3: "cases", 4: "next_page_token"] }
+}
+
+/// A case in a customer's export.
+public struct ExportedCase: Hashable, Sendable, CallMessage {
+    /// The case, as `Cases/Get` gives it, but without the message of a scheduled reply.
+    public var record: Case = .init()
+    /// The case's entries, with their quoted text. A reply that is only scheduled is left out, and so are
+    /// the email addresses of agents.
+    public var entries: [CaseEntry] = []
+    /// The contents of the entries' attachments, except redacted ones. They follow the last entry.
+    public var attachments: [ExportedAttachment] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.repeated(3, self.attachments)
+        writer.repeated(2, self.entries)
+        writer.unlessEmpty(1, self.record)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        if let value: Case = try reader.optional(1) { self.record = value }
+        self.entries = try reader.repeated(2)
+        self.attachments = try reader.repeated(3)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "record", 2: "entries", 3: "attachments"] }
+}
+
+/// The contents of an attachment, or a part of them. A page has parts of at most 1 MiB, in their order.
+public struct ExportedAttachment: Hashable, Sendable, CallMessage {
+    /// The entry's number.
+    public var entry: UInt64 = 0
+    /// The attachment's position in the entry, from 1.
+    public var attachment: UInt32 = 0
+    /// The attachment's name.
+    public var fileName: String = ""
+    /// The position of this part's first byte in the attachment.
+    public var offset: UInt64 = 0
+    /// The bytes.
+    public var content: [UInt8] = []
+
+    public init() {}
+
+    public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(5, self.content)
+        writer.plain(4, self.offset)
+        writer.plain(3, self.fileName)
+        writer.plain(2, self.attachment)
+        writer.plain(1, self.entry)
+    }
+
+    public init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.entry = try reader.plain(1)
+        self.attachment = try reader.plain(2)
+        self.fileName = try reader.plain(3)
+        self.offset = try reader.plain(4)
+        self.content = try reader.plain(5)
+    }
+
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "entry", 2: "attachment", 3: "file_name", 4: "offset", 5: "content"] }
+}
+
 /// Identifies the customer to erase.
 public struct EraseCustomerRequest: Hashable, Sendable, CallMessage {
     /// The customer. Required.
@@ -691,5 +809,6 @@ package enum CustomersMethods {
     package static let change = ProtocolMethod<ChangeCustomerRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Change")
     package static let merge = ProtocolMethod<MergeCustomersRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/Merge")
     package static let undoMerge = ProtocolMethod<UndoCustomerMergeRequest, CustomerReceipt>(path: "/casecluster.v1.Customers/UndoMerge")
+    package static let export = ProtocolMethod<ExportCustomerRequest, CustomerExport>(path: "/casecluster.v1.Customers/Export")
     package static let erase = ProtocolMethod<EraseCustomerRequest, CustomerErasure>(path: "/casecluster.v1.Customers/Erase")
 }

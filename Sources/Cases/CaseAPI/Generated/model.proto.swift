@@ -2464,12 +2464,15 @@ public struct Receipt: Hashable, Sendable, CallMessage {
     public var blockedSender: String = ""
     /// After `restore`: the address or number that was unblocked, or empty.
     public var unblockedSender: String = ""
+    /// True if the case was already as the action asked for. It then has no new version, entry or event.
+    public var unchanged: Bool = false
     /// The case's number.
     public var number: CaseNumber = 0
 
     public init() {}
 
     public func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(460, self.unchanged)
         writer.plain(330, self.number)
         writer.repeated(240, self.notMentioned)
         writer.plain(8, self.unblockedSender)
@@ -2493,9 +2496,10 @@ public struct Receipt: Hashable, Sendable, CallMessage {
         self.unblockedSender = try reader.plain(8)
         self.notMentioned = try reader.repeated(240)
         self.number = try reader.plain(330)
+        self.unchanged = try reader.plain(460)
     }
 
-    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key", 240: "not_mentioned", 7: "blocked_sender", 8: "unblocked_sender", 330: "number"] }
+    public static var fieldNames: KeyValuePairs<UInt64, String> { [1: "case_id", 2: "version", 3: "status", 4: "owner", 5: "at", 6: "idempotency_key", 240: "not_mentioned", 7: "blocked_sender", 8: "unblocked_sender", 460: "unchanged", 330: "number"] }
 
     /// The case.
     public var caseID: CaseID {

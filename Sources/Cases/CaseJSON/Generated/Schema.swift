@@ -33,6 +33,8 @@ enum ReportInterval 1 hour 2 day 3 week 4 month
 enum FigurePart 1 queue 2 team 3 agent 4 channel 5 tag
 enum ReportCount 1 created 2 resolved 3 closed 4 reopened 5 resolved_by_ai 6 first_contact 7 first_responses 8 no_reply_needed 9 sla_targets 10 sla_met 11 sla_missed 12 ratings 13 satisfied 14 dissatisfied 15 replies 16 missed_calls 17 reviews 18 unassigned 19 open 20 pending 21 backlog
 enum ReportTarget 1 first_response 2 next_response 3 resolution
+enum BulkOutcome 1 done 2 refused 3 failed 4 unknown
+enum ErrorCode 3 invalid_argument 5 not_found 6 already_exists 7 permission_denied 8 resource_exhausted 9 failed_precondition 10 aborted 14 unavailable 16 unauthenticated
 enum AssistedKind 1 answered 2 resolved 3 handed_over 4 inserted 5 handled 6 working 7 ended 8 acknowledged
 enum SubmitOutcome 1 created 2 commented 3 attached 4 follow_up 5 refused 6 ignored
 enum grpc.health.v1.HealthCheckResponse.ServingStatus 1 serving 2 not_serving 3 service_unknown
@@ -170,6 +172,10 @@ message ChangeCustomerRequest
 message MergeCustomersRequest
 message UndoCustomerMergeRequest
 message CustomerReceipt
+message ExportCustomerRequest
+message CustomerExport
+message ExportedCase
+message ExportedAttachment
 message EraseCustomerRequest
 message CustomerErasure
 message Webhook
@@ -217,6 +223,9 @@ message MergeAction
 message UndoMergeAction
 message TakeAction
 message TextAction
+message CloseAction
+message NoReplyNeededAction
+message MacroAction
 message TagAction
 message QuestionAction
 message ReasonAction
@@ -226,6 +235,13 @@ message EscalateAction
 message ParkAction
 message SolutionAction
 message UpdateAction
+message BulkRequest
+message BulkCase
+message BulkResponse
+message BulkCaseResult
+message BulkError
+message ReassignAllRequest
+message ReassignAllResponse
 message GetRequest
 message MarkSeenRequest
 message ChatResponse
@@ -566,6 +582,7 @@ field Receipt 6 idempotency_key string nullable
 field Receipt 240 not_mentioned string list
 field Receipt 7 blocked_sender string nullable
 field Receipt 8 unblocked_sender string nullable
+field Receipt 460 unchanged bool
 field Receipt 330 number uint64
 field ErrorDetail 1 kind string nullable
 field ErrorDetail 2 field string nullable
@@ -1038,6 +1055,21 @@ field UndoCustomerMergeRequest 2 customer string required
 field UndoCustomerMergeRequest 3 number uint64
 field CustomerReceipt 1 id string required
 field CustomerReceipt 2 version uint64
+field ExportCustomerRequest 1 customer string required
+field ExportCustomerRequest 2 page_token string nullable
+field ExportCustomerRequest 3 page_size uint32
+field CustomerExport 1 customer Customer
+field CustomerExport 2 case_count uint64
+field CustomerExport 3 cases ExportedCase list
+field CustomerExport 4 next_page_token string nullable
+field ExportedCase 1 record Case
+field ExportedCase 2 entries Entry list
+field ExportedCase 3 attachments ExportedAttachment list
+field ExportedAttachment 1 entry uint64
+field ExportedAttachment 2 attachment uint32
+field ExportedAttachment 3 file_name string required
+field ExportedAttachment 4 offset uint64
+field ExportedAttachment 5 content bytes required
 field EraseCustomerRequest 1 customer string required
 field EraseCustomerRequest 2 reason string nullable
 field CustomerErasure 1 customer string nullable
@@ -1265,6 +1297,7 @@ field CreateRequest 440 external_id string nullable
 field ExecuteRequest 1 idempotency_key string nullable
 field ExecuteRequest 2 case_id case required
 field ExecuteRequest 3 expected_version uint64 optional nullable
+field ExecuteRequest 460 seen_version uint64 optional nullable
 field ExecuteRequest 4 copy_to string list
 field ExecuteRequest 5 without string list
 field ExecuteRequest 6 files string list
@@ -1277,6 +1310,7 @@ field ExecuteRequest 10 comment ReplyAction optional nullable oneof=action
 field ExecuteRequest 54 schedule_reply ScheduleAction optional nullable oneof=action
 field ExecuteRequest 55 send_scheduled_reply SendScheduledAction optional nullable oneof=action
 field ExecuteRequest 56 cancel_scheduled_reply CancelScheduledAction optional nullable oneof=action
+field ExecuteRequest 44 macro MacroAction optional nullable oneof=action
 field ExecuteRequest 11 note TextAction optional nullable oneof=action
 field ExecuteRequest 43 draft TextAction optional nullable oneof=action
 field ExecuteRequest 18 request_info QuestionAction optional nullable oneof=action
@@ -1296,11 +1330,12 @@ field ExecuteRequest 17 park ParkAction optional nullable oneof=action
 field ExecuteRequest 19 wait_for_external ExternalWait optional nullable oneof=action
 field ExecuteRequest 20 resume EmptyAction optional nullable oneof=action
 field ExecuteRequest 21 propose_solution SolutionAction optional nullable oneof=action
+field ExecuteRequest 45 no_reply_needed NoReplyNeededAction optional nullable oneof=action
 field ExecuteRequest 22 accept_solution TextAction optional nullable oneof=action
 field ExecuteRequest 23 reject_solution ReasonAction optional nullable oneof=action
 field ExecuteRequest 46 mark_read EmptyAction optional nullable oneof=action
 field ExecuteRequest 24 reopen ReasonAction optional nullable oneof=action
-field ExecuteRequest 25 close TextAction optional nullable oneof=action
+field ExecuteRequest 25 close CloseAction optional nullable oneof=action
 field ExecuteRequest 42 withdraw EmptyAction optional nullable oneof=action
 field ExecuteRequest 29 delete ReasonAction optional nullable oneof=action
 field ExecuteRequest 39 mark_spam EmptyAction optional nullable oneof=action
@@ -1339,7 +1374,15 @@ field SplitAction 1 entry uint64 required
 field MergeAction 1 into case required
 field TakeAction 1 from string nullable
 field TextAction 1 text string nullable
-field TagAction 1 text string required
+field CloseAction 1 notes string nullable
+field MacroAction 1 name string nullable
+field MacroAction 2 text string nullable
+field MacroAction 3 add_tags string list
+field MacroAction 4 remove_tags string list
+field MacroAction 5 priority Priority nullable
+field MacroAction 6 queue string nullable
+field MacroAction 7 status CaseStatus nullable
+field TagAction 1 tag string required
 field QuestionAction 1 text string required
 field ReasonAction 1 reason string nullable
 field AgentAction 1 agent string required
@@ -1360,6 +1403,41 @@ field UpdateAction 4 requester_phone string optional nullable cleared-by-null
 field UpdateAction 5 priority Priority nullable
 field UpdateAction 6 fields map
 field UpdateAction 440 external_id string optional nullable cleared-by-null
+field UpdateAction 460 add_tags string list
+field UpdateAction 461 remove_tags string list
+field UpdateAction 462 queue string nullable
+field UpdateAction 463 assignee string optional nullable cleared-by-null
+field BulkRequest 1 idempotency_key string nullable
+field BulkRequest 2 cases BulkCase list required
+field BulkRequest 3 keep_open bool
+field BulkRequest 10 reply TextAction optional nullable oneof=action
+field BulkRequest 11 macro MacroAction optional nullable oneof=action
+field BulkRequest 12 note TextAction optional nullable oneof=action
+field BulkRequest 13 update UpdateAction optional nullable oneof=action
+field BulkRequest 14 assign AgentAction optional nullable oneof=action
+field BulkRequest 15 assign_to_me EmptyAction optional nullable oneof=action
+field BulkRequest 16 resolve SolutionAction optional nullable oneof=action
+field BulkRequest 17 close CloseAction optional nullable oneof=action
+field BulkRequest 18 mark_spam EmptyAction optional nullable oneof=action
+field BulkRequest 19 delete ReasonAction optional nullable oneof=action
+field BulkRequest 20 restore EmptyAction optional nullable oneof=action
+field BulkCase 1 id string required
+field BulkCase 2 version uint64 optional nullable
+field BulkResponse 1 results BulkCaseResult list
+field BulkCaseResult 1 id string required
+field BulkCaseResult 2 outcome BulkOutcome required
+field BulkCaseResult 3 receipt Receipt optional nullable
+field BulkCaseResult 4 error BulkError optional nullable
+field BulkError 1 code ErrorCode required
+field BulkError 2 message string required
+field BulkError 3 kind string required
+field BulkError 4 field string nullable
+field ReassignAllRequest 1 assignee string required
+field ReassignAllRequest 2 to string nullable
+field ReassignAllRequest 3 reason string nullable
+field ReassignAllRequest 4 page_token string nullable
+field ReassignAllResponse 1 results BulkCaseResult list
+field ReassignAllResponse 2 next_page_token string nullable
 field GetRequest 1 case_id case required
 field MarkSeenRequest 1 case_id case required
 field MarkSeenRequest 2 through uint64
@@ -1922,6 +2000,7 @@ method /casecluster.v1.Customers/List ListCustomersRequest ListCustomersResponse
 method /casecluster.v1.Customers/Change ChangeCustomerRequest CustomerReceipt public
 method /casecluster.v1.Customers/Merge MergeCustomersRequest CustomerReceipt public
 method /casecluster.v1.Customers/UndoMerge UndoCustomerMergeRequest CustomerReceipt public
+method /casecluster.v1.Customers/Export ExportCustomerRequest CustomerExport public
 method /casecluster.v1.Customers/Erase EraseCustomerRequest CustomerErasure public
 method /casecluster.v1.Webhooks/List ListDirectoryRequest ListWebhooksResponse public
 method /casecluster.v1.Webhooks/Put PutWebhookRequest DirectoryReceipt public
@@ -1933,6 +2012,8 @@ method /casecluster.v1.Webhooks/Resend ResendEventRequest ResendEventResponse pu
 method /casecluster.v1.Webhooks/Skip SkipEventRequest DirectoryReceipt public
 method /casecluster.v1.Cases/Create CreateRequest Receipt public
 method /casecluster.v1.Cases/Execute ExecuteRequest Receipt public
+method /casecluster.v1.Cases/Bulk BulkRequest BulkResponse public
+method /casecluster.v1.Cases/ReassignAll ReassignAllRequest ReassignAllResponse public
 method /casecluster.v1.Cases/Get GetRequest Case public
 method /casecluster.v1.Cases/List ListRequest ListResponse public
 method /casecluster.v1.Cases/Search SearchRequest SearchResponse public

@@ -12,7 +12,6 @@ extension CaseRecord {
             throw .invalid(field: "address", reason: "not a mail address")
         }
         let before = kind(ofSender: sender.address)
-        guard sender.kind != before else { throw .alreadyDone(action: .markSender) }
         guard sender.kind == .other || !sender.address.isSameAddress(as: requester.address) else {
             throw .invalid(field: "address", reason: "is the customer's own")
         }

@@ -39,6 +39,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         internal var id: CaseID
         internal var version: UInt64
         internal var changeVersion: UInt64
+        internal var messageVersion: UInt64
         internal var status: CaseStatus
         internal var title: String
         internal var requester: Requester
@@ -132,6 +133,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             id: CaseID,
             version: UInt64 = 0,
             changeVersion: UInt64 = 0,
+            messageVersion: UInt64 = 0,
             status: CaseStatus,
             title: String = "",
             requester: Requester,
@@ -224,6 +226,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.id = id
             self.version = version
             self.changeVersion = changeVersion
+            self.messageVersion = messageVersion
             self.status = status
             self.title = title
             self.requester = requester
@@ -315,6 +318,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.plain(460, self.messageVersion)
             writer.plain(441, self.isRelayed)
             writer.plain(440, self.externalID)
             writer.plain(310, self.isWithSupervisor)
@@ -500,12 +504,14 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
             self.isWithSupervisor = try reader.plain(310)
             self.externalID = try reader.plain(440)
             self.isRelayed = try reader.plain(441)
+            self.messageVersion = try reader.plain(460)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
             guard left.id == right.id else { return false }
             guard left.version == right.version else { return false }
             guard left.changeVersion == right.changeVersion else { return false }
+            guard left.messageVersion == right.messageVersion else { return false }
             guard left.status == right.status else { return false }
             guard left.title.hasSameBytes(as: right.title) else { return false }
             guard left.requester == right.requester else { return false }
@@ -615,6 +621,11 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
     package var changeVersion: UInt64 {
         get { box.value.changeVersion }
         _modify { Box.makeUnique(&box); yield &box.value.changeVersion }
+    }
+    /// The version of the latest public message that is not automatic, or of a change of the customer.
+    package var messageVersion: UInt64 {
+        get { box.value.messageVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.messageVersion }
     }
     package var status: CaseStatus {
         get { box.value.status }
@@ -1086,6 +1097,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         id: CaseID,
         version: UInt64 = 0,
         changeVersion: UInt64 = 0,
+        messageVersion: UInt64 = 0,
         status: CaseStatus,
         title: String = "",
         requester: Requester,
@@ -1175,7 +1187,7 @@ package struct CaseRecord: Hashable, Sendable, ProtoMessage, CustomReflectable {
         externalID: String = "",
         isRelayed: Bool = false
     ) {
-        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, isSurveyOutdated: isSurveyOutdated, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions, externalID: externalID, isRelayed: isRelayed))
+        box = Box(Fields(id: id, version: version, changeVersion: changeVersion, messageVersion: messageVersion, status: status, title: title, requester: requester, channel: channel, channelInfo: channelInfo, createdAt: createdAt, updatedAt: updatedAt, owner: owner, ownerRole: ownerRole, ownershipVersion: ownershipVersion, queue: queue, team: team, priority: priority, tags: tags, fields: fields, links: links, escalation: escalation, assignedFrom: assignedFrom, declinedBy: declinedBy, queuedAt: queuedAt, returnedFrom: returnedFrom, backSince: backSince, parkedReason: parkedReason, pendingReason: pendingReason, resolvedAt: resolvedAt, reopenWindow: reopenWindow, lastWordAt: lastWordAt, undelivered: undelivered, solutionAfter: solutionAfter, isSolutionAnswered: isSolutionAnswered, isRejected: isRejected, isWithSupervisor: isWithSupervisor, number: number, lastMessage: lastMessage, noReply: noReply, isUnverified: isUnverified, isUnanswered: isUnanswered, standInDueAt: standInDueAt, dueAt: dueAt, closedAt: closedAt, archivedAt: archivedAt, reopenCount: reopenCount, answers: answers, hasSpoken: hasSpoken, firstWorker: firstWorker, wasHandedOn: wasHandedOn, firstResponseAt: firstResponseAt, entryCount: entryCount, auditHead: auditHead, survey: survey, isSurveyOutdated: isSurveyOutdated, alsoFor: alsoFor, ownedSince: ownedSince, waitsSince: waitsSince, workedOnSince: workedOnSince, workTime: workTime, answerClock: answerClock, solutionClock: solutionClock, draftEntry: draftEntry, deletion: deletion, isWithdrawn: isWithdrawn, copies: copies, isUnread: isUnread, alerts: alerts, moved: moved, senders: senders, review: review, publicAfter: publicAfter, isTitleInternal: isTitleInternal, hasChatEnded: hasChatEnded, isSample: isSample, spam: spam, suspendedSize: suspendedSize, visitor: visitor, chat: chat, ringsUntil: ringsUntil, calls: calls, assistant: assistant, hasAIAnswer: hasAIAnswer, merge: merge, mergeSources: mergeSources, assistance: assistance, schedule: schedule, milestones: milestones, backlogSince: backlogSince, mentions: mentions, externalID: externalID, isRelayed: isRelayed))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }

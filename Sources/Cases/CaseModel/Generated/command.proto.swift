@@ -75,69 +75,69 @@ package enum ActionName: UInt8, ProtoEnumeration {
     package var label: String {
         switch self {
         case .create: "create"
-        case .createAsOwner: "create-as-owner"
+        case .createAsOwner: "create_as_owner"
         case .comment: "comment"
-        case .automaticReply: "automatic-reply"
+        case .automaticReply: "automatic_reply"
         case .note: "note"
         case .assign: "assign"
         case .accept: "accept"
         case .decline: "decline"
-        case .assignToMe: "assign-to-me"
+        case .assignToMe: "assign_to_me"
         case .escalate: "escalate"
-        case .callForHelp: "call-for-help"
+        case .callForHelp: "call_for_help"
         case .park: "park"
-        case .requestInfo: "request-info"
-        case .waitForExternal: "wait-for-external"
+        case .requestInfo: "request_info"
+        case .waitForExternal: "wait_for_external"
         case .resume: "resume"
-        case .proposeSolution: "propose-solution"
-        case .acceptSolution: "accept-solution"
-        case .rejectSolution: "reject-solution"
+        case .proposeSolution: "propose_solution"
+        case .acceptSolution: "accept_solution"
+        case .rejectSolution: "reject_solution"
         case .reopen: "reopen"
         case .close: "close"
-        case .transferToQueue: "transfer-to-queue"
-        case .transferToAgent: "transfer-to-agent"
+        case .transferToQueue: "transfer_to_queue"
+        case .transferToAgent: "transfer_to_agent"
         case .reassign: "reassign"
         case .release: "release"
         case .delete: "delete"
         case .update: "update"
-        case .addTag: "add-tag"
-        case .removeTag: "remove-tag"
+        case .addTag: "add_tag"
+        case .removeTag: "remove_tag"
         case .link: "link"
-        case .attachInteraction: "attach-interaction"
-        case .submitSurvey: "submit-survey"
-        case .closeByTimer: "close-by-timer"
+        case .attachInteraction: "attach_interaction"
+        case .submitSurvey: "submit_survey"
+        case .closeByTimer: "close_by_timer"
         case .archive: "archive"
         case .delivered: "delivered"
-        case .deliveryFailed: "delivery-failed"
-        case .serviceLevel: "service-level"
+        case .deliveryFailed: "delivery_failed"
+        case .serviceLevel: "service_level"
         case .restore: "restore"
         case .erase: "erase"
         case .withdraw: "withdraw"
         case .draft: "draft"
         case .remind: "remind"
-        case .noAnswer: "no-answer"
-        case .markRead: "mark-read"
+        case .noAnswer: "no_answer"
+        case .markRead: "mark_read"
         case .helped: "helped"
-        case .takeBack: "take-back"
-        case .followQueue: "follow-queue"
-        case .markSender: "mark-sender"
+        case .takeBack: "take_back"
+        case .followQueue: "follow_queue"
+        case .markSender: "mark_sender"
         case .split: "split"
         case .review: "review"
         case .forward: "forward"
-        case .emailReplies: "email-replies"
-        case .markSpam: "mark-spam"
-        case .reportCall: "report-call"
+        case .emailReplies: "email_replies"
+        case .markSpam: "mark_spam"
+        case .reportCall: "report_call"
         case .merge: "merge"
-        case .undoMerge: "undo-merge"
-        case .receiveMerge: "receive-merge"
-        case .unlinkMerge: "unlink-merge"
+        case .undoMerge: "undo_merge"
+        case .receiveMerge: "receive_merge"
+        case .unlinkMerge: "unlink_merge"
         case .redact: "redact"
-        case .scheduleReply: "schedule-reply"
-        case .sendScheduledReply: "send-scheduled-reply"
-        case .cancelScheduledReply: "cancel-scheduled-reply"
-        case .holdReply: "hold-reply"
-        case .signIn: "sign-in"
-        case .endChat: "end-chat"
+        case .scheduleReply: "schedule_reply"
+        case .sendScheduledReply: "send_scheduled_reply"
+        case .cancelScheduledReply: "cancel_scheduled_reply"
+        case .holdReply: "hold_reply"
+        case .signIn: "sign_in"
+        case .endChat: "end_chat"
         }
     }
 }
@@ -190,6 +190,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         internal var handOver: HandOverReason?
         internal var named: [Actor]
         internal var isScheduled: Bool
+        internal var changes: CaseChanges?
+        internal var seenVersion: UInt64?
 
         internal init(
             actor: Actor,
@@ -214,7 +216,9 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             articles: ArticleUse? = nil,
             handOver: HandOverReason? = nil,
             named: [Actor] = [],
-            isScheduled: Bool = false
+            isScheduled: Bool = false,
+            changes: CaseChanges? = nil,
+            seenVersion: UInt64? = nil
         ) {
             self.actor = actor
             self.target = target
@@ -239,9 +243,13 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.handOver = handOver
             self.named = named
             self.isScheduled = isScheduled
+            self.changes = changes
+            self.seenVersion = seenVersion
         }
 
         internal func writeFields(to writer: inout ProtoWriter) {
+            writer.optional(461, self.seenVersion)
+            writer.optional(460, self.changes)
             writer.optional(380, self.lineTriggers)
             writer.repeated(240, self.named)
             writer.optional(191, self.handOver)
@@ -291,6 +299,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             self.handOver = try reader.optional(191)
             self.named = try reader.repeated(240)
             self.lineTriggers = try reader.optional(380)
+            self.changes = try reader.optional(460)
+            self.seenVersion = try reader.optional(461)
         }
 
         internal static func == (left: Self, right: Self) -> Bool {
@@ -317,6 +327,8 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
             guard left.handOver == right.handOver else { return false }
             guard left.named == right.named else { return false }
             guard left.isScheduled == right.isScheduled else { return false }
+            guard left.changes == right.changes else { return false }
+            guard left.seenVersion == right.seenVersion else { return false }
             return true
         }
     }
@@ -444,6 +456,16 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         get { box.value.isScheduled }
         _modify { Box.makeUnique(&box); yield &box.value.isScheduled }
     }
+    /// The changes that follow `action`, in an update or a macro.
+    package var changes: CaseChanges? {
+        get { box.value.changes }
+        _modify { Box.makeUnique(&box); yield &box.value.changes }
+    }
+    /// The command is refused if the case's `messageVersion` is above this one.
+    package var seenVersion: UInt64? {
+        get { box.value.seenVersion }
+        _modify { Box.makeUnique(&box); yield &box.value.seenVersion }
+    }
 
     package init(
         actor: Actor,
@@ -468,9 +490,11 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
         articles: ArticleUse? = nil,
         handOver: HandOverReason? = nil,
         named: [Actor] = [],
-        isScheduled: Bool = false
+        isScheduled: Bool = false,
+        changes: CaseChanges? = nil,
+        seenVersion: UInt64? = nil
     ) {
-        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, shardCount: shardCount, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, lineTriggers: lineTriggers, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled))
+        box = Box(Fields(actor: actor, target: target, action: action, expectedVersion: expectedVersion, salt: salt, reopenWindow: reopenWindow, retention: retention, shardCount: shardCount, escalationQueue: escalationQueue, mail: mail, assignment: assignment, copies: copies, clusterVersion: clusterVersion, claim: claim, files: files, setsPending: setsPending, titleFromLine: titleFromLine, lineTriggers: lineTriggers, chat: chat, articles: articles, handOver: handOver, named: named, isScheduled: isScheduled, changes: changes, seenVersion: seenVersion))
     }
 
     package func writeFields(to writer: inout ProtoWriter) { box.value.writeFields(to: &writer) }
@@ -478,6 +502,69 @@ package struct CaseCommand: Hashable, Sendable, ProtoMessage, CustomReflectable 
     package static func == (left: Self, right: Self) -> Bool { left.box.value == right.box.value }
     package func hash(into hasher: inout Hasher) { box.value.hash(into: &hasher) }
     package var customMirror: Mirror { Mirror(self, children: Mirror(reflecting: box.value).children, displayStyle: .struct) }
+}
+
+/// The further changes of an update or a macro. Each is decided as the action that makes it alone.
+package struct CaseChanges: Hashable, Sendable, ProtoMessage {
+    package var priority: Priority?
+    package var addTags: [String]
+    package var removeTags: [String]
+    package var queue: QueueFacts?
+    package var assignee: AgentFacts?
+    /// If true, a case that has an assignee goes back to its queue.
+    package var unassigns: Bool
+    /// True for a macro. Its text is a plain reply on a case that has the macro's status already, and its
+    /// queue takes the case from its assignee even if the case is in that queue.
+    package var isMacro: Bool
+
+    package init(
+        priority: Priority? = nil,
+        addTags: [String] = [],
+        removeTags: [String] = [],
+        queue: QueueFacts? = nil,
+        assignee: AgentFacts? = nil,
+        unassigns: Bool = false,
+        isMacro: Bool = false
+    ) {
+        self.priority = priority
+        self.addTags = addTags
+        self.removeTags = removeTags
+        self.queue = queue
+        self.assignee = assignee
+        self.unassigns = unassigns
+        self.isMacro = isMacro
+    }
+
+    package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(7, self.isMacro)
+        writer.plain(6, self.unassigns)
+        writer.optional(5, self.assignee)
+        writer.optional(4, self.queue)
+        writer.repeated(3, self.removeTags)
+        writer.repeated(2, self.addTags)
+        writer.optional(1, self.priority)
+    }
+
+    package init(fields reader: inout ProtoReader) throws(ProtoDecodingError) {
+        self.priority = try reader.optional(1)
+        self.addTags = try reader.repeated(2)
+        self.removeTags = try reader.repeated(3)
+        self.queue = try reader.optional(4)
+        self.assignee = try reader.optional(5)
+        self.unassigns = try reader.plain(6)
+        self.isMacro = try reader.plain(7)
+    }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        guard left.priority == right.priority else { return false }
+        guard left.addTags.hasSameBytes(as: right.addTags) else { return false }
+        guard left.removeTags.hasSameBytes(as: right.removeTags) else { return false }
+        guard left.queue == right.queue else { return false }
+        guard left.assignee == right.assignee else { return false }
+        guard left.unassigns == right.unassigns else { return false }
+        guard left.isMacro == right.isMacro else { return false }
+        return true
+    }
 }
 
 /// A node's data for a reply in a live chat.
@@ -2853,6 +2940,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
     package var notMentioned: [String]
     /// The case's number.
     package var number: CaseNumber
+    /// True if the case was as the command asked for, so that nothing was written.
+    package var unchanged: Bool
 
     package init(
         id: CaseID,
@@ -2861,7 +2950,8 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         owner: PrincipalID? = nil,
         at: Timestamp,
         notMentioned: [String] = [],
-        number: CaseNumber = .zero
+        number: CaseNumber = .zero,
+        unchanged: Bool = false
     ) {
         self.id = id
         self.version = version
@@ -2870,9 +2960,11 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         self.at = at
         self.notMentioned = notMentioned
         self.number = number
+        self.unchanged = unchanged
     }
 
     package func writeFields(to writer: inout ProtoWriter) {
+        writer.plain(460, self.unchanged)
         writer.repeated(240, self.notMentioned)
         writer.plain(6, self.number)
         writer.plain(5, self.at)
@@ -2890,6 +2982,7 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         self.at = try reader.plain(5)
         self.number = try reader.plain(6)
         self.notMentioned = try reader.repeated(240)
+        self.unchanged = try reader.plain(460)
     }
 
     package static func == (left: Self, right: Self) -> Bool {
@@ -2900,6 +2993,7 @@ package struct CaseReceipt: Hashable, Sendable, ProtoMessage {
         guard left.at == right.at else { return false }
         guard left.notMentioned.hasSameBytes(as: right.notMentioned) else { return false }
         guard left.number == right.number else { return false }
+        guard left.unchanged == right.unchanged else { return false }
         return true
     }
 }
@@ -2957,6 +3051,9 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
     /// The source of a merge has changed since the target was linked. This refusal is not stored,
     /// and the merge begins again.
     case overtaken
+    /// The case is as the command asks for. The shard writes nothing, and gives the caller the case's
+    /// receipt in place of this refusal.
+    case unchanged
 
     /// The number of the member that is set.
     package var fieldNumber: UInt8 {
@@ -2984,6 +3081,7 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case .draftsOnly: 21
         case .noWay: 22
         case .overtaken: 140
+        case .unchanged: 146
         }
     }
 
@@ -3075,6 +3173,9 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case .overtaken:
             let end = writer.count
             writer.nest(140, since: end)
+        case .unchanged:
+            let end = writer.count
+            writer.nest(146, since: end)
         }
     }
 
@@ -3184,6 +3285,11 @@ package enum CaseRefusal: Hashable, Sendable, ProtoMessage {
         case 140:
             let outer = try reader.enter()
             self = .overtaken
+            try reader.leave(outer)
+            try reader.advance()
+        case 146:
+            let outer = try reader.enter()
+            self = .unchanged
             try reader.leave(outer)
             try reader.advance()
         default: throw reader.unexpected

@@ -8,7 +8,8 @@ import Primitives
 /// 1. The command's actor and salt are valid.
 /// 2. The case exists (`notFound`), and the actor may see it (`notFound` for requesters,
 ///    `wrongTeam` for staff).
-/// 3. The role may perform the action in some status (`wrongRole`).
+/// 3. The role may perform the action in some status (`wrongRole`), and the action changes something
+///    (`unchanged`, which callers get as a success).
 /// 4. A command from staff or the system is based on the current version (`staleVersion`). This
 ///    comes before any refusal that a newer version could explain.
 /// 5. The table has a row for the status, action and role (`wrongStatus`).
@@ -18,7 +19,8 @@ import Primitives
 /// 8. A reply can reach the customer (`noWay`), and the new owner is still in the directory
 ///    (`unsuitableAgent`).
 package enum CaseMachine {
-    /// Decides which events `command` produces, or why it is refused.
+    /// Decides which events the command's action produces, or why it is refused. Only `step` also
+    /// decides the further parts of a compound command.
     ///
     /// - Parameters:
     ///   - record: the target case. Nil if it does not exist, or for a create.
@@ -197,7 +199,18 @@ package enum CaseMachine {
                 found.append(row.on)
             }
         }
+        let assigns = found.contains(actor.role == .agent ? .transferToAgent : .reassign)
+        if assigns, !found.contains(.assign) {
+            let later = found.firstIndex { $0.rawValue > ActionName.assign.rawValue }
+            found.insert(.assign, at: later ?? found.count)
+        }
         return found
+    }
+
+    /// Whether the actor's role may perform the action in some status.
+    static func isForRole(_ action: ActionName, of actor: Actor) -> Bool {
+        let possible = Relationship.possible(for: actor)
+        return rows[Int(action.rawValue)].contains { !$0.by.isDisjoint(with: possible) }
     }
 
     private static let answers: Set<ActionName> = [.comment, .requestInfo, .scheduleReply]
@@ -257,6 +270,15 @@ package enum CaseMachine {
             isForRole(row) && row.from.contains(record.status)
         }
         guard rows.contains(where: isForRole) else { throw refusal(action, to: actor) }
+        if context.changesNothing {
+            // These two refuse recipients and attachments that no text would carry.
+            try context.command.checkBlindCopies(of: [])
+            _ = try context.command.attachingFiles(to: [])
+            throw .unchanged
+        }
+        if let seen = context.command.seenVersion, record.messageVersion > seen {
+            throw .staleVersion(current: record.version)
+        }
         // The lines of a chat cross all the time, so none makes the agent's next one stale. The
         // built-in AI agent relies on the version to answer only once.
         let isChatLine = action == .comment && record.isLiveChat && actor.id != .assistant

@@ -32,7 +32,7 @@ package final class CaseStep: Equatable, Sendable {
 
     /// Builds the row for the change from `before` to `after`, and appends it to the case's audit
     /// chain.
-    fileprivate init(
+    init(
         _ command: CaseCommand,
         _ events: [CaseEvent],
         from before: CaseRecord?,
@@ -111,6 +111,11 @@ extension CaseMachine {
         newID: CaseID? = nil
     ) -> Result<CaseStep, CaseRefusal> {
         assert(at >= record?.updatedAt ?? at, "a shard's time never falls")
+        if let record, command.isCompound {
+            return Result { () throws(CaseRefusal) in
+                try compoundStep(record, command, at: at, facts: facts)
+            }
+        }
         return decide(record, command, at: at, facts: facts, newID: newID).map { events in
             let authored = command.relayed(on: record) ?? command
             return apply(events, of: authored, to: record, at: at, newID: newID, facts)
@@ -128,20 +133,7 @@ extension CaseMachine {
         guard let start = before ?? beginning(events, id: newID, facts.newNumber, at: at) else {
             preconditionFailure("decide creates only from nothing, with an id")
         }
-        var after = start.applying(
-            events,
-            by: command.actor,
-            action: command.action.name,
-            at: at,
-            service: facts.service
-        )
-        after.recordMilestones(
-            events,
-            since: start,
-            command.action.name,
-            by: command.actor,
-            service: facts.service
-        )
+        let after = start.after(events, of: command, at: at, facts)
         return CaseStep(command, events, from: before, to: after)
     }
 
@@ -155,5 +147,20 @@ extension CaseMachine {
         var record = CaseRecord.beginning(new, id: id, at: at)
         record.number = number
         return record
+    }
+}
+
+extension CaseRecord {
+    /// Returns the case after one action's events, with the milestones that they reach.
+    func after(
+        _ events: [CaseEvent],
+        of command: CaseCommand,
+        at: Timestamp,
+        _ facts: ShardFacts
+    ) -> CaseRecord {
+        let (action, actor) = (command.action.name, command.actor)
+        var next = applying(events, by: actor, action: action, at: at, service: facts.service)
+        next.recordMilestones(events, since: self, action, by: actor, service: facts.service)
+        return next
     }
 }

@@ -13,7 +13,7 @@ extension CommandContext {
             said.append(.reopened)
         }
         guard row.to != .same else {
-            return claims(row.effects)
+            return claims(row.effects) || command.action.name == .reassign
                 ? said + ownerChange(row.effects, entering: record.status) : said
         }
         let status = destination(row.to)
@@ -112,7 +112,12 @@ extension CommandContext {
         case .escalate(_, _, let summary):
             return (summary.isBlank ? [] : [note(summary)]) + urgency
         case .update(let update):
-            return try changes(update)
+            let events = try changes(update)
+            guard !events.isEmpty else { throw .unchanged }
+            return events
+        // A resolved case has no change of status that could keep the reason.
+        case .reassign(_, let reason):
+            return record.status == .resolved && !reason.isBlank ? [note(reason)] : []
         case .addTag(let tag):
             return [.tagChanged(tag: tag, added: true)]
         case .removeTag(let tag):
@@ -179,7 +184,7 @@ extension CommandContext {
             return [.queueChanged(from: record.queue, to: QueueFacts(id: record.queue, team: team))]
         case .create, .assign, .accept, .decline, .assignToMe, .takeBack, .park,
             .waitForExternal, .resume, .reopen,
-            .transferToQueue, .transferToAgent, .reassign, .delete, .closeByTimer, .archive,
+            .transferToQueue, .transferToAgent, .delete, .closeByTimer, .archive,
             .markSpam, .restore, .withdraw, .noAnswer:
             return []
         }
@@ -200,7 +205,8 @@ extension CommandContext {
         return [.fieldChanged(name: FieldName.title, from: record.title, to: command.titleFromLine)]
     }
 
-    private func changes(_ update: FieldUpdate) throws(CaseRefusal) -> [CaseEvent] {
+    /// Returns an event for each value that the update changes. There may be none.
+    func changes(_ update: FieldUpdate) throws(CaseRefusal) -> [CaseEvent] {
         var events: [CaseEvent] = []
         func compare(_ name: String, _ old: String, _ new: String?) {
             guard let new, !new.hasSameBytes(as: old) else { return }
@@ -230,7 +236,6 @@ extension CommandContext {
             let old = record.fields.first { $0.name.hasSameBytes(as: field.name) }?.value ?? ""
             compare(FieldName.custom(field.name), old, field.value)
         }
-        guard !events.isEmpty else { throw .invalid(field: "update", reason: "changes nothing") }
         return events
     }
 
@@ -304,13 +309,7 @@ extension CommandContext {
         let current = QueueFacts(id: record.queue, team: record.team)
         switch command.action {
         case .transferToQueue(let queue, _):
-            guard queue != current else {
-                guard status != record.status else {
-                    throw .invalid(field: "queue", reason: "waits there already")
-                }
-                return nil
-            }
-            return queue
+            return queue == current ? nil : queue
         case .takeBack:
             guard let queue = try formerQueue(), queue != current else { return nil }
             return queue

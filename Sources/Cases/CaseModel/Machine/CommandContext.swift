@@ -148,7 +148,6 @@ struct CommandContext {
             // Cases are never assigned to AI agents, which take new cases themselves.
             throw unsuitable("neither an agent nor a supervisor")
         }
-        guard agent.id != record.owner else { throw unsuitable("owns it already") }
         guard rule != .anyAgent else { return }
         if rule == .agentForOffer {
             guard agent.isAvailable else { throw unsuitable("not available") }
@@ -251,7 +250,7 @@ struct CommandContext {
 extension CaseCommand {
     /// The new owner if the command changes ownership: the agent that it names, or otherwise the
     /// actor.
-    package var candidate: PrincipalID { action.agent?.id ?? actor.id }
+    package var candidate: PrincipalID { action.agent?.id ?? changes?.assignee?.id ?? actor.id }
 
     /// Whether the coordinator must first reserve capacity, so that the new owner stays within
     /// their case limit. False when a case returns to its former owner or a supervisor reassigns
@@ -259,7 +258,7 @@ extension CaseCommand {
     package var needsCapacity: Bool {
         switch action {
         case .assign, .assignToMe, .transferToAgent: true
-        default: false
+        default: actor.role == .agent && changes?.assignee != nil
         }
     }
 }

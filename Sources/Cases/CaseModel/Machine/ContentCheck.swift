@@ -68,14 +68,7 @@ enum ContentCheck {
             try size(address, FieldName.requesterAddress, CaseLimits.nameBytesMax)
         case .addTag(let tag):
             try name(tag, "tag")
-            guard !record.tags.contains(where: { $0.hasSameBytes(as: tag) }) else {
-                throw .alreadyDone(action: .addTag)
-            }
             try count(record.tags.count + 1, "tags", CaseLimits.tagsMax)
-        case .removeTag(let tag):
-            guard record.tags.contains(where: { $0.hasSameBytes(as: tag) }) else {
-                throw .invalid(field: "tag", reason: "not on this case")
-            }
         case .delivered(let report), .deliveryFailed(let report):
             try name(report.recipient, "recipient")
         case .forward(let address, _, let entry):

@@ -43,6 +43,7 @@ extension CaseMachine {
         Row(beforeClosed + [.deleted], .followQueue, by: .system, to: .same, guards: [.notErased]),
         Row(live, .transferToAgent, by: staff, to: .status(.assigned), guards: [.notForSupervisors, .ownIfAccepted, .agentForTransfer, .hasCapacity]),
         Row(live, .reassign, by: .supervisor, to: .status(.assigned), guards: [.anyAgent]),
+        Row([.resolved], .reassign, by: .supervisor, to: .same, guards: [.anyAgent]),
         Row(inProgress, .release, by: .system, to: .status(.new), guards: [.carries(.note)]),
     ]
 
@@ -194,6 +195,7 @@ extension CaseMachine {
         Row(unowned, .assign, by: .integration, to: .status(.assigned), guards: [.agentForOffer, .hasCapacity]),
         Row(live, .transferToQueue, by: .integration, to: .status(.new), guards: [.notForSupervisors]),
         Row(live, .reassign, by: .integration, to: .status(.assigned), guards: [.notForSupervisors, .agentForTransfer]),
+        Row([.resolved], .reassign, by: .integration, to: .same, guards: [.notForSupervisors, .agentForTransfer]),
         Row(beforeClosed, .comment, by: .integration, to: .same, guards: [.carriesMessage]),
         Row(beforeClosed, .note, by: .integration, to: .same, guards: [.carries(.note)]),
         Row(beforeClosed, .addTag, by: .integration, to: .same),

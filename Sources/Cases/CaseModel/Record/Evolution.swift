@@ -29,6 +29,7 @@ extension CaseRecord {
             next.apply(event, by: actor, action: action, at: at)
             next.applyToChat(event, number: number, by: actor, at: at)
             next.applyToVisibilityAndWaits(event, by: actor, at: at)
+            if event.mustBeRead(from: actor.role) { next.messageVersion = version + 1 }
         }
         next.setAssistantTurn(after: events, by: actor, at: at)
         // The customer of an AI agent's case is not the one who owes a reply.
@@ -544,6 +545,19 @@ extension ActionName {
         case .delivered, .deliveryFailed, .serviceLevel, .draft, .remind, .markRead, .callForHelp,
             .helped, .followQueue, .review, .emailReplies, .reportCall, .unlinkMerge:
             true
+        default: false
+        }
+    }
+}
+
+extension CaseEvent {
+    /// True for a public message that is not automatic, and for a change of the customer. Staff's own
+    /// replies count too, so that a second bulk action on the same selection can't answer twice.
+    fileprivate func mustBeRead(from role: Role) -> Bool {
+        switch self {
+        case .commentAdded(let message, _):
+            role != .system && (role != .intake || !message.from.isEmpty)
+        case .fieldChanged(FieldName.requester, _, _): true
         default: false
         }
     }

@@ -56,7 +56,11 @@ extension CaseStep {
         guard audit.role.isPerson, record.answers > before?.answers ?? 0,
             events.contains(where: \.isPublicText)
         else { return }
-        let reply = record.milestone(.replied, by: audit.actor)
+        var reply = record.milestone(.replied, by: audit.actor)
+        // A macro replies first, and then transfers the case.
+        for case .statusChanged(_, _, .transferToQueue, _) in events {
+            if let left = record.moved?.queue { (reply.queue, reply.team) = (left.id, left.team) }
+        }
         found.statistics[StatisticsKey(reply, channel: record.channel)] = CaseStatistics(replies: 1)
         found.added.append(CountedFact(reply, of: record, serial: record.version))
     }

@@ -77,7 +77,9 @@ extension ShardWriter {
             newID: newID
         )
         switch step {
-        case .failure(let refusal): return .failure(refusal)
+        case .failure(let refusal):
+            guard refusal == .unchanged, let stored else { return .failure(refusal) }
+            return .success(stored.record.unchangedReceipt(at: time))
         case .success(let step)
         where (stored?.record.queue != step.record.queue || step.revives)
             && isClosed(step.record.queue):

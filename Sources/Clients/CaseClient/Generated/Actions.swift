@@ -80,7 +80,10 @@ extension CaseOperation {
         CaseOperation(.submitSurvey(.init(rating: rating, text: text)))
     }
 
-    /// Offer an unassigned case to an agent.
+    /// Assign a case to an agent.
+    ///
+    /// A supervisor offers an unassigned case to an available agent. On a case that has an assignee,
+    /// this is a `reassign`. For an agent it is always a `transfer_to_agent`.
     public static func assign(to agent: String, reason: String = "") -> CaseOperation {
         CaseOperation(.assign(.with {
             $0.agent = agent
@@ -127,6 +130,8 @@ extension CaseOperation {
     }
 
     /// As a supervisor, assign a case to any agent, even above their case limit.
+    ///
+    /// A resolved case stays resolved.
     public static func reassign(to agent: String, reason: String = "") -> CaseOperation {
         CaseOperation(.reassign(.with {
             $0.agent = agent
@@ -173,6 +178,11 @@ extension CaseOperation {
         }))
     }
 
+    /// Resolve a case whose last message needs no reply, such as a thank-you.
+    ///
+    /// This is a `resolve` without a message, and the case's history says so.
+    public static let noReplyNeeded = CaseOperation(.noReplyNeeded(.init()))
+
     /// As the customer, accept the solution; the case closes.
     ///
     /// An optional text is kept as the customer's comment.
@@ -200,9 +210,9 @@ extension CaseOperation {
     }
 
     /// Close a case. Staff must give close notes; customers need none.
-    public static func close(notes text: String = "") -> CaseOperation {
+    public static func close(notes: String = "") -> CaseOperation {
         CaseOperation(.close(.with {
-            $0.text = text
+            $0.notes = notes
         }))
     }
 
@@ -259,16 +269,16 @@ extension CaseOperation {
     }
 
     /// Add a tag.
-    public static func addTag(_ text: String) -> CaseOperation {
+    public static func addTag(_ tag: String) -> CaseOperation {
         CaseOperation(.addTag(.with {
-            $0.text = text
+            $0.tag = tag
         }))
     }
 
     /// Remove a tag.
-    public static func removeTag(_ text: String) -> CaseOperation {
+    public static func removeTag(_ tag: String) -> CaseOperation {
         CaseOperation(.removeTag(.with {
-            $0.text = text
+            $0.tag = tag
         }))
     }
 
@@ -366,6 +376,8 @@ extension CaseOperation {
             self = .resume
         case "propose-solution":
             self = .proposeSolution(note: value("note"), message: value("message"))
+        case "no-reply-needed":
+            self = .noReplyNeeded
         case "accept-solution":
             self = .acceptSolution(saying: value("text"))
         case "reject-solution":
@@ -375,7 +387,7 @@ extension CaseOperation {
         case "reopen":
             self = .reopen(reason: value("reason"))
         case "close":
-            self = .close(notes: value("text"))
+            self = .close(notes: value("notes"))
         case "withdraw":
             self = .withdraw
         case "delete":
@@ -389,9 +401,9 @@ extension CaseOperation {
         case "redact":
             self = .redact(entry: UInt64(value("entry")) ?? 0, attachment: UInt32(value("attachment")) ?? 0)
         case "add-tag":
-            self = .addTag(value("text"))
+            self = .addTag(value("tag"))
         case "remove-tag":
-            self = .removeTag(value("text"))
+            self = .removeTag(value("tag"))
         case "link":
             guard let kind = LinkKind(label: value("kind")) else { return nil }
             guard let caseID = CaseID(value("case_id")) else { return nil }

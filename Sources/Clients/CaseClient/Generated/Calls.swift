@@ -1032,6 +1032,21 @@ extension CaseClient {
             try await client.command(CustomersMethods.undoMerge, .with { $0.customer = customer; $0.number = number }, options)
         }
 
+        /// As a supervisor, reads one page of all that is stored about a customer: the profile, and each
+        /// case with its entries and the contents of its attachments. It includes archived cases, those in
+        /// the trash, and internal notes.
+        /// - Parameters:
+        ///   - customer: The customer: an ID, an email address, a phone number, or the ID of one of their cases.
+        ///   - pageToken: The token from the previous page.
+        ///   - options: The deadline and token of this call.
+        public func export(
+            _ customer: String,
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> CustomerExport {
+            try await client.read(CustomersMethods.export, .with { $0.customer = customer; $0.pageToken = pageToken }, options.slow)
+        }
+
         /// As a supervisor, permanently erases one batch of a customer's cases, and the profile after the
         /// last one. Repeat the call with the response's `customer` until `done`. It is safe to repeat.
         /// - Parameters:
@@ -1193,6 +1208,41 @@ extension CaseClient {
             options: CaseCallOptions = CaseCallOptions()
         ) async throws(CaseClientError) -> Receipt {
             try await client.command(CasesMethods.create, request, options)
+        }
+
+        /// Performs one action on each of up to 100 cases, and gives a result for each. One case's refusal
+        /// does not stop the others. A repeated call with the same idempotency key does nothing twice, and
+        /// finishes the rest. Each case counts as one call towards the rate limit.
+        /// - Parameters:
+        ///   - request: The request.
+        ///   - options: The idempotency key, deadline and token of this call.
+        /// - Returns: One result for each of the request's cases, in their order.
+        @discardableResult
+        public func bulk(
+            _ request: BulkRequest,
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> [BulkCaseResult] {
+            try await client.command(CasesMethods.bulk, request, options.slow).results
+        }
+
+        /// Sets an agent to away, and gives up to 50 of their active cases to a colleague or back to their
+        /// queues. Repeat the call with `next_page_token` for the rest. It is safe to repeat. For supervisors.
+        /// - Parameters:
+        ///   - assignee: The user name of the agent who has the cases.
+        ///   - to: The colleague who gets the cases, even above their case limit. Without one, the cases go back to
+        ///     their queues.
+        ///   - reason: The reason, which each case's history keeps.
+        ///   - pageToken: The token from the previous call.
+        ///   - options: The deadline and token of this call.
+        @discardableResult
+        public func reassignAll(
+            of assignee: String,
+            to: String = "",
+            reason: String = "",
+            pageToken: String = "",
+            options: CaseCallOptions = CaseCallOptions()
+        ) async throws(CaseClientError) -> ReassignAllResponse {
+            try await client.write(CasesMethods.reassignAll, .with { $0.assignee = assignee; $0.to = to; $0.reason = reason; $0.pageToken = pageToken }, options.slow)
         }
 
         /// Reads one case; linearizable.

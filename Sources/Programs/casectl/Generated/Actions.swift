@@ -5,9 +5,9 @@ import CaseClient
 
 extension CaseCommand {
     static let verbs = [
-        CommandGroup(name: "Write", subcommands: [CommentVerb.self, ScheduleReplyVerb.self, SendScheduledReplyVerb.self, CancelScheduledReplyVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
+        CommandGroup(name: "Write", subcommands: [CommentVerb.self, ScheduleReplyVerb.self, SendScheduledReplyVerb.self, CancelScheduledReplyVerb.self, MacroVerb.self, NoteVerb.self, DraftVerb.self, RequestInfoVerb.self, ForwardVerb.self, SubmitSurveyVerb.self]),
         CommandGroup(name: "Hand over", subcommands: [AssignVerb.self, AcceptVerb.self, DeclineVerb.self, AssignToMeVerb.self, EscalateVerb.self, TransferToQueueVerb.self, TransferToAgentVerb.self, ReassignVerb.self, TakeBackVerb.self, HelpedVerb.self]),
-        CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
+        CommandGroup(name: "Change status", subcommands: [ParkVerb.self, WaitForExternalVerb.self, ResumeVerb.self, ProposeSolutionVerb.self, NoReplyNeededVerb.self, AcceptSolutionVerb.self, RejectSolutionVerb.self, MarkReadVerb.self, ReopenVerb.self, CloseVerb.self, WithdrawVerb.self]),
         CommandGroup(name: "Delete", subcommands: [DeleteVerb.self, MarkSpamVerb.self, RestoreVerb.self, EraseVerb.self, RedactVerb.self]),
         CommandGroup(name: "Describe", subcommands: [UpdateVerb.self, AddTagVerb.self, RemoveTagVerb.self, LinkVerb.self, MarkSenderVerb.self, SplitVerb.self, MergeVerb.self, UndoMergeVerb.self, ReviewVerb.self])
     ]
@@ -96,6 +96,14 @@ struct CancelScheduledReplyVerb: CaseVerb {
     func action() throws -> CaseOperation {
         .cancelScheduledReply(entry: entry, discard: discard)
     }
+}
+
+extension MacroVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "macro",
+        abstract: "Send a saved reply to the customer, and run its steps.",
+        discussion: "The reply, the status, the tags, the priority and the queue are one change. If one of them is refused, nothing happens.\n\nEXAMPLES\n  casectl case macro ID Refund"
+    )
 }
 
 struct NoteVerb: CaseVerb, TextCommand {
@@ -187,7 +195,8 @@ struct SubmitSurveyVerb: CaseVerb, TextCommand {
 struct AssignVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "assign",
-        abstract: "Offer an unassigned case to an agent."
+        abstract: "Assign a case to an agent.",
+        discussion: "A supervisor offers an unassigned case to an available agent. On a case that has an assignee, this is a `reassign`. For an agent it is always a `transfer_to_agent`."
     )
     static let textHelp = "The reason. May be empty."
     static let isTextRequired = false
@@ -279,7 +288,8 @@ struct TransferToAgentVerb: CaseVerb, TextCommand {
 struct ReassignVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "reassign",
-        abstract: "As a supervisor, assign a case to any agent, even above their case limit."
+        abstract: "As a supervisor, assign a case to any agent, even above their case limit.",
+        discussion: "A resolved case stays resolved."
     )
     static let textHelp = "The reason. May be empty."
     static let isTextRequired = false
@@ -380,6 +390,18 @@ struct ProposeSolutionVerb: CaseVerb, TextCommand {
     }
 }
 
+struct NoReplyNeededVerb: CaseVerb {
+    static let configuration = CommandConfiguration(
+        commandName: "no-reply-needed",
+        abstract: "Resolve a case whose last message needs no reply, such as a thank-you.",
+        discussion: "This is a `resolve` without a message, and the case's history says so."
+    )
+    @OptionGroup var target: VerbOptions
+    func action() throws -> CaseOperation {
+        .noReplyNeeded
+    }
+}
+
 struct AcceptSolutionVerb: CaseVerb, TextCommand {
     static let configuration = CommandConfiguration(
         commandName: "accept-solution",
@@ -439,7 +461,7 @@ struct CloseVerb: CaseVerb, TextCommand {
         commandName: "close",
         abstract: "Close a case. Staff must give close notes; customers need none."
     )
-    static let textHelp = "The notes."
+    static let textHelp = "The close notes, which only staff can read. Staff must give them."
     static let isTextRequired = false
     @OptionGroup var target: VerbOptions
     @OptionGroup var text: TextOptions<Self>
@@ -514,8 +536,8 @@ extension RedactVerb {
 extension UpdateVerb {
     static let configuration = CommandConfiguration(
         commandName: "update",
-        abstract: "Change a case's fields; the others keep their values.",
-        discussion: "EXAMPLES\n  casectl case update ID --title \"Door stuck, floor 3\" --priority high\n  casectl case update ID --field floor=3 --field colour="
+        abstract: "Change a case's fields, tags, queue and assignee; the others keep their values.",
+        discussion: "All of it is one change. If one part is refused, nothing happens.\n\nEXAMPLES\n  casectl case update ID --title \"Door stuck, floor 3\" --priority high\n  casectl case update ID --field floor=3 --field colour=\n  casectl case update ID --add-tag vip --queue billing --assignee eva"
     )
 }
 

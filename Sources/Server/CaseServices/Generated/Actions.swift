@@ -5,6 +5,53 @@ import CaseModel
 import Primitives
 
 extension ExecuteRequest {
+    /// The actions that `Execute` takes. The others are the system's, or steps of other calls.
+    static let actionNames: Set<ActionName> = [
+        .comment,
+        .scheduleReply,
+        .sendScheduledReply,
+        .cancelScheduledReply,
+        .note,
+        .draft,
+        .requestInfo,
+        .forward,
+        .submitSurvey,
+        .assign,
+        .accept,
+        .decline,
+        .assignToMe,
+        .escalate,
+        .transferToQueue,
+        .transferToAgent,
+        .reassign,
+        .takeBack,
+        .helped,
+        .park,
+        .waitForExternal,
+        .resume,
+        .proposeSolution,
+        .acceptSolution,
+        .rejectSolution,
+        .markRead,
+        .reopen,
+        .close,
+        .withdraw,
+        .delete,
+        .markSpam,
+        .restore,
+        .erase,
+        .redact,
+        .update,
+        .addTag,
+        .removeTag,
+        .link,
+        .markSender,
+        .split,
+        .merge,
+        .undoMerge,
+        .review
+    ]
+
     /// The action, checked field by field, with names resolved in the directory.
     package func caseAction(directory: some DirectoryLookup) throws(RequestError) -> CaseAction {
         switch action {
@@ -13,6 +60,7 @@ extension ExecuteRequest {
         case .scheduleReply(let body): try body.action(directory)
         case .sendScheduledReply(let body): .sendScheduledReply(entry: body.entry)
         case .cancelScheduledReply(let body): .cancelScheduledReply(entry: body.entry, discard: body.discard)
+        case .macro(let body): try body.action(directory)
         case .note(let body): try .note(Check.required(body.text, "note.text"))
         case .draft(let body): try .draft(Check.required(body.text, "draft.text"))
         case .requestInfo(let body): try .requestInfo(question: Check.required(body.text, "request_info.text"))
@@ -32,11 +80,12 @@ extension ExecuteRequest {
         case .waitForExternal(let body): try .waitForExternal(party: Check.required(body.party, "wait_for_external.party"), reason: body.reason)
         case .resume: .resume
         case .proposeSolution(let body): .proposeSolution(note: body.note, message: body.message)
+        case .noReplyNeeded(let body): try body.action(directory)
         case .acceptSolution(let body): .acceptSolution(words: body.text)
         case .rejectSolution(let body): .rejectSolution(reason: body.reason)
         case .markRead: .markRead
         case .reopen(let body): .reopen(reason: body.reason)
-        case .close(let body): .close(notes: body.text)
+        case .close(let body): .close(notes: body.notes)
         case .withdraw: .withdraw
         case .delete(let body): .delete(reason: body.reason)
         case .markSpam: .markSpam
@@ -44,8 +93,8 @@ extension ExecuteRequest {
         case .erase(let body): .erase(reason: body.reason)
         case .redact(let body): try body.action(directory)
         case .update(let body): try body.action(directory)
-        case .addTag(let body): try .addTag(Check.required(body.text, "add_tag.text"))
-        case .removeTag(let body): try .removeTag(Check.required(body.text, "remove_tag.text"))
+        case .addTag(let body): try .addTag(Check.required(body.tag, "add_tag.tag"))
+        case .removeTag(let body): try .removeTag(Check.required(body.tag, "remove_tag.tag"))
         case .link(let body): try body.action(directory)
         case .markSender(let body): try .markSender(.init(address: Check.required(body.address, "mark_sender.address"), kind: body.kind))
         case .split(let body): try body.action(directory)

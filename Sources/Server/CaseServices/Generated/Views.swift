@@ -109,6 +109,7 @@ extension Receipt {
         self.atMs = value.at.rawValue
         self.notMentioned = value.notMentioned
         self.number = value.number
+        self.unchanged = value.unchanged
     }
 }
 

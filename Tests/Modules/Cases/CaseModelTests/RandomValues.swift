@@ -387,7 +387,21 @@ struct RandomValues {
             copies: CopyChoice(added: list { $0.text() }, removed: list { $0.text() }),
             setsPending: flag(),
             articles: maybe { $0.articleUse() },
-            handOver: maybe { $0.handOver() }
+            handOver: maybe { $0.handOver() },
+            changes: maybe { $0.changes() },
+            seenVersion: maybe { $0.number() }
+        )
+    }
+
+    mutating func changes() -> CaseChanges {
+        CaseChanges(
+            priority: maybe { $0.priority() },
+            addTags: list { $0.text() },
+            removeTags: list { $0.text() },
+            queue: maybe { $0.queueFacts() },
+            assignee: maybe { _ in Fixture.freeAgent },
+            unassigns: flag(),
+            isMacro: flag()
         )
     }
 

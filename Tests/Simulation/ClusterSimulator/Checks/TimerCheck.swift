@@ -184,7 +184,9 @@ final class TimerCheck {
             case .restore:
                 let before = binned.removeValue(forKey: item.caseID)
                 (due[item.caseID], closedAt[item.caseID]) = (before?.due, before?.closedAt)
-            case .transferToQueue:
+            // An update that clears the assignee is a transfer to the case's own queue.
+            case .transferToQueue,
+                .update where item.before?.owner != nil && item.after.owner == nil:
                 let noReply = silences[item.caseID].map { ($0.since, $0.isToRemind) }
                 moved[item.caseID] = (due[item.caseID], noReply)
             case .takeBack:

@@ -132,8 +132,23 @@ enum Conversation {
             command.setsPending = world.chance(50)
         }
         if action.name == .note { command.named = [agent] }
+        if actor.role.isPerson { command.changes = changes(after: command) }
         if world.chance(15) { command.expectedVersion = UInt64(world.draw(1...12)) }
         return command
+    }
+
+    /// Gives half of the replies, solutions and updates further parts, of which some change nothing.
+    /// The salt picks them, so that they leave the other draws alone.
+    private static func changes(after command: CaseCommand) -> CaseChanges? {
+        let (name, draw) = (command.action.name, Int(command.salt[0]))
+        guard [.comment, .proposeSolution, .update].contains(name), draw % 2 == 0 else {
+            return nil
+        }
+        var changes = CaseChanges()
+        (changes.addTags, changes.removeTags) = (["tag\(draw % 3)"], ["tag\((draw + 1) % 3)"])
+        // A resolved or closed case refuses this part, and with it the others.
+        changes.unassigns = name == .update && draw % 4 == 0
+        return changes
     }
 
     /// Returns a random command by the agent to whom the case was assigned.

@@ -119,7 +119,7 @@ import Testing
         let read = try #require(Fixture.result(closed, .markRead, by: owner).value).record
         #expect(!read.isUnread && read.status == .closed)
         #expect(
-            Fixture.result(read, .markRead, by: owner).refusal == .alreadyDone(action: .markRead)
+            Fixture.result(read, .markRead, by: owner).refusal == .unchanged
         )
         let silent = Fixture.result(Fixture.record(.resolved), .acceptSolution(), by: .requester)
         #expect(silent.value?.record.isUnread == false)

@@ -174,15 +174,15 @@ extension RuleTests {
         agent = AgentFacts(id: PrincipalID("olle"), role: .agent, teams: [Fixture.support])
         #expect(
             Fixture.result(open, .reassign(agent, reason: ""), by: .supervisor).refusal
-                == .unsuitableAgent(id: agent.id, reason: "owns it already")
+                == .unchanged
         )
     }
 
-    @Test func transferOfAQueuedCaseToTheSameQueueIsRefused() {
+    @Test func transferOfAQueuedCaseToTheSameQueueChangesNothing() {
         let action = CaseAction.transferToQueue(Fixture.queue, reason: "")
         #expect(
             Fixture.result(Fixture.record(.new), action, by: .agent).refusal
-                == .invalid(field: "queue", reason: "waits there already")
+                == .unchanged
         )
         #expect(
             Fixture.result(Fixture.record(.open), action, by: .owner).value?.record.status == .new

@@ -161,27 +161,8 @@ import Testing
         )
     }
 
-    @Test func redundantActionsAreRefused() {
-        let open = Fixture.record(.open)
-        #expect(
-            Fixture.result(open, .addTag("lamp"), by: .owner).refusal
-                == .alreadyDone(action: .addTag)
-        )
-        #expect(
-            Fixture.result(open, .removeTag("sofa"), by: .owner).refusal
-                == .invalid(field: "tag", reason: "not on this case")
-        )
-        #expect(
-            Fixture.result(open, .update(FieldUpdate(title: open.title)), by: .owner).refusal
-                == .invalid(field: "update", reason: "changes nothing")
-        )
+    @Test func theSystemHearsThatItsLinkExists() {
         var closed = Fixture.record(.closed)
-        let survey = CaseAction.submitSurvey(Survey(rating: 5, text: ""))
-        closed = Fixture.result(closed, survey, by: .requester).value?.record ?? closed
-        #expect(
-            Fixture.result(closed, survey, by: .requester).refusal
-                == .alreadyDone(action: .submitSurvey)
-        )
         let link = CaseAction.link(CaseLinkRecord(kind: .followedUpBy, other: Fixture.otherID))
         closed = Fixture.result(closed, link, by: .system).value?.record ?? closed
         #expect(Fixture.result(closed, link, by: .system).refusal == .alreadyDone(action: .link))

@@ -23,6 +23,8 @@
 /// an unseen reply. `report-call` is tested with a colleague's answer.
 /// `undo-merge` is tested on merged cases, and `receive-merge` with a customer who waits.
 ///
+/// `assign` by an agent is a `transfer-to-agent`, and on a case that has an owner it is a `reassign`.
+///
 /// The actions on a scheduled reply are tested with one that is due, or with a draft if there is no owner.
 ///
 /// Anything not listed is refused. Other requesters, agents of other teams, AI agents of other
@@ -303,6 +305,7 @@ enum GoldenPage {
           reject-solution     R>open
           submit-survey       R=
           reopen              A>open O>open B>open S>open
+          reassign            B= S=
           close-by-timer      SYS>closed
           withdraw            R>closed
           delete              B>deleted S>deleted
@@ -528,7 +531,7 @@ enum GoldenPage {
         for status in ["assigned", "open", "parked", "pending"] {
             lines += [status] + routed + described
         }
-        lines += ["resolved"] + described
+        lines += ["resolved", "  reassign I="] + described
         return lines.joined(separator: "\n")
     }()
 

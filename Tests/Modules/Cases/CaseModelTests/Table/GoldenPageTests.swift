@@ -204,7 +204,13 @@ import Testing
                             newID: Fixture.otherID
                         )
                         let reached = result.value?.record.status
-                        let key = Key(status: status, action: name)
+                        var meant = name
+                        if name == .assign, who.actor.role == .agent {
+                            meant = .transferToAgent
+                        } else if name == .assign, record.owner != nil {
+                            meant = .reassign
+                        }
+                        let key = Key(status: status, action: meant)
                         var row = (owner == .ai ? ownedByAI[key] : nil) ?? expected[key]
                         if who == .integration { row = ofIntegration[key] }
                         let wanted = who == .link ? open[name].flatMap { row?[$0] } : row?[who]

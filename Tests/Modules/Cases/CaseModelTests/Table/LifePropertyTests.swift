@@ -103,6 +103,13 @@ private struct Life {
             }
             // The command's salt picks the articles, so that they leave the other draws alone.
             if command.salt[0] % 2 == 0 { command.articles = Self.articles(command.salt[1]) }
+            let leading: [ActionName] = [.update, .comment, .proposeSolution]
+            if command.salt[2] % 2 == 0, who.actor.role.isStaff,
+                leading.contains(command.action.name)
+            {
+                let tags = (0..<2).map { "\(Self.secret)\((Int(command.salt[3]) + $0) % 3)" }
+                command.changes = CaseChanges(addTags: [tags[0]], removeTags: [tags[1]])
+            }
             execute(command)
         }
         checkChain()

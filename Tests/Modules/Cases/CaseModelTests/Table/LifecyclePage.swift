@@ -56,6 +56,8 @@ enum LifecyclePage {
             An *integration* is another system, such as a CRM; a reply that it hands in from the customer counts as the customer's.
             A *chat visitor* may also do what the email link allows. A case is *accepted* once a person owns it and has begun to work on it.
             Where several rows fit, the first one applies. A case that would return to an owner who has been removed becomes New.
+            Assign on a case that has an assignee is a Reassign, and by an agent it is always a Transfer to agent. An update or a macro with
+            several parts needs the row of each part. An action that asks for what the case has already succeeds in any status, and changes nothing.
 
             \(table(rows.filter { $0.to != .same }))
 
@@ -103,7 +105,9 @@ enum LifecyclePage {
 
     private static func sentence(_ label: String) -> String {
         label.prefix(1).uppercased()
-            + label.dropFirst().split(separator: "-").joined(separator: " ")
+            + label.dropFirst().split(whereSeparator: { $0 == "-" || $0 == "_" }).joined(
+                separator: " "
+            )
     }
 
     private static func name(_ status: CaseStatus) -> String { sentence(status.label) }

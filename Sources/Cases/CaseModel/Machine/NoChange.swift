@@ -1,0 +1,57 @@
+import Primitives
+
+// A program that keeps a copy sends its values again and again. An action that asks for what the
+// case has already therefore succeeds, in any status and at any version, and writes nothing.
+
+extension CommandContext {
+    /// True if the case is as the action asks for. The actor may see the case, and their role may
+    /// perform the action.
+    var changesNothing: Bool {
+        // The system's actions follow from the case's state, so it must hear of a refusal.
+        guard record.status != .deleted, actor.role != .system else { return false }
+        switch command.action {
+        case .update(let update):
+            // A customer could otherwise guess the values that only staff may read.
+            guard actor.role != .requester else { return false }
+            do { return try changes(update).isEmpty } catch { return false }
+        case .addTag(let tag): return record.has(tag: tag)
+        case .removeTag(let tag): return !record.has(tag: tag)
+        case .link(let link):
+            return record.links.contains { $0.kind == link.kind && $0.other == link.other }
+        case .markSender(let sender):
+            return ContactURI.mail(sender.address) != nil
+                && record.kind(ofSender: sender.address) == sender.kind
+        case .assign(let agent, _), .reassign(let agent, _), .transferToAgent(let agent, _):
+            return agent.id == record.owner
+        case .assignToMe:
+            return actor.role.isPerson && record.owner == actor.id && record.status != .assigned
+        // In any other status, a transfer to the case's own queue makes it new there.
+        case .transferToQueue(let queue, _):
+            return queue.id == record.queue && (record.status == .new || !record.status.isLive)
+        case .proposeSolution(let note, let message):
+            return record.status == .resolved && note.isBlank && message.isBlank
+        case .submitSurvey(let survey):
+            return !record.status.isLive && !record.isSurveyOutdated && record.survey == survey
+        case .markRead: return !record.isUnread
+        case .helped: return record.needsHelpSince == nil
+        default: return false
+        }
+    }
+}
+
+extension CaseRecord {
+    fileprivate func has(tag: String) -> Bool { tags.contains { $0.hasSameBytes(as: tag) } }
+
+    /// The receipt for a command that `CaseRefusal.unchanged` has ended.
+    package func unchangedReceipt(at: Timestamp) -> CaseReceipt {
+        CaseReceipt(
+            id: id,
+            version: version,
+            status: status,
+            owner: owner,
+            at: at,
+            number: number,
+            unchanged: true
+        )
+    }
+}
