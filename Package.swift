@@ -185,7 +185,7 @@ let clients = [
     library(
         "Sources/Clients/CaseDesk",
         uses: [
-            "CaseChannels", "CaseClient", "CaseDirectory", "CaseHTTP", "CaseKnowledge",
+            "CaseChannels", "CaseClient", "CaseDirectory", "CaseHTTP", "CaseJSON", "CaseKnowledge",
             "CaseLabels", "CaseModel", "CommonMark", "HTTP1Transport", "HTTP2Server",
             "HTTP2Transport", "Primitives", "Translations", "WebPages", "HTTPTypes", "Hummingbird",
             "Logging", "NIOCore", "NIOPosix", "ServiceLifecycle",

@@ -108,6 +108,14 @@ extension CaseOperation {
         CaseOperation(.update(update))
     }
 
+    /// Sends a reply and runs steps, all or nothing. With `keepOpen`, a reply without a status leaves
+    /// the case open. Files, Cc and Bcc are added as to any reply.
+    public static func macro(_ macro: MacroAction, keepOpen: Bool = false) -> CaseOperation {
+        var wire = CaseOperation(.macro(macro)).wire
+        wire.keepOpen = keepOpen
+        return CaseOperation(wire)
+    }
+
     /// Escalates the case. `summary` is stored as an internal note.
     public static func escalate(
         to target: EscalationTarget,

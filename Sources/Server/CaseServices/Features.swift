@@ -64,6 +64,7 @@ package final class Features: Sendable {
         let cases = CasesService(context: context, assignments: assignments)
         cases.register(in: &router)
         ListService(cases: cases).register(in: &router)
+        BulkService(cases: cases).register(in: &router)
         MentionService(cases: cases).register(in: &router)
         RedactionService(cases: cases).register(in: &router)
         SearchService(context: context).register(in: &router)
@@ -71,6 +72,7 @@ package final class Features: Sendable {
         AssistantReportService(context: context).register(in: &router)
 
         CustomerService(context: context).register(in: &router)
+        ExportService(cases: cases).register(in: &router)
 
         ArticleService(context: context).register(in: &router)
         SuggestionService(cases: cases).register(in: &router)

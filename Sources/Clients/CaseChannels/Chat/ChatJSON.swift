@@ -104,7 +104,7 @@ struct ChatStateEvent: ChatEvent {
     let isWithAI: Bool
     /// True if the chat has an owner, or somebody is available to take it. Nil if unknown.
     var isStaffed: Bool?
-    /// The visitor's possible actions, by their casectl names.
+    /// The visitor's possible actions, as in `Case.actions`.
     let actions: [String]
 
     init(_ record: Case) {
@@ -117,7 +117,7 @@ struct ChatStateEvent: ChatEvent {
         isWithAI = !hasEnded && record.owner == PrincipalID.assistant.rawValue
         isStaffed = record.owner.isEmpty ? nil : true
         // The chat asks once for each resolution.
-        actions = record.actions.filter { $0 != "submit-survey" || record.survey == nil }
+        actions = record.actions.filter { $0 != "submit_survey" || record.survey == nil }
     }
 }
 

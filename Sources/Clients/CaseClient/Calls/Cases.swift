@@ -25,64 +25,6 @@ extension CaseClient.Cases {
         return try await client.command(CasesMethods.execute, request, options)
     }
 
-    /// Moves an agent's active cases to a colleague or back to their queues, for example when the
-    /// agent is ill. The agent is first set to away, so that they get no new cases. For
-    /// supervisors.
-    ///
-    /// A case that changes concurrently is skipped. After a failure, call this again to move the
-    /// remaining cases.
-    /// - Parameters:
-    ///   - agent: the current owner.
-    ///   - colleague: the new owner, whose case limit is ignored; nil returns the cases to their
-    ///     queues.
-    ///   - reason: recorded in each case's history.
-    ///   - options: deadline and token of each call.
-    ///   - moved: called after each case.
-    /// - Throws: as soon as a call fails. Completed moves are not rolled back.
-    public func relieve(
-        _ agent: String,
-        to colleague: String? = nil,
-        reason: String = "",
-        options: CaseCallOptions = CaseCallOptions(),
-        moved: (Receipt) -> Void
-    ) async throws(CaseClientError) {
-        // Clear the idempotency key, so that each command below generates its own.
-        var options = options
-        options.idempotencyKey = nil
-        if try await Principal.named(agent, on: client, options: options)?.takesCases == true {
-            try await client.directory.setPresence(.away, of: agent, options: options)
-        }
-        var query = ListRequest.with {
-            $0.owner = agent
-            $0.statuses = [.assigned, .open, .parked, .pending]
-            $0.order = .created
-        }
-        repeat {
-            let page = try await list(query, options: options)
-            for record in page.cases {
-                let action =
-                    colleague.map { CaseOperation.reassign(to: $0, reason: reason) }
-                    ?? .transfer(toQueue: record.queue, reason: reason)
-                do {
-                    let version = record.version
-                    moved(
-                        try await execute(
-                            action,
-                            on: record.id,
-                            expecting: version,
-                            options: options
-                        )
-                    )
-                } catch {
-                    guard error.kind == .staleVersion || error.kind == .wrongStatus else {
-                        throw error
-                    }
-                }
-            }
-            query.pageToken = page.nextPageToken
-        } while !query.pageToken.isEmpty
-    }
-
     /// Uploads a file and returns a token, which is valid for a day. Pass the token to
     /// `CaseOperation.attaching` or put it in `CreateRequest.files`.
     ///

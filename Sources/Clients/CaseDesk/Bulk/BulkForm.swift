@@ -35,7 +35,7 @@ struct BulkForm {
                 let version = numbers.first.flatMap({ UInt64($0) }),
                 let refusals = numbers.count == 2 ? UInt16(numbers[1]) : 0
             else { throw HTTPError(.badRequest, message: "a selected case is not valid") }
-            return BulkTarget(id, version: version, refusals: refusals)
+            return BulkTarget(id: id, version: version, refusals: refusals)
         }
         guard targets.count <= Self.casesMax else {
             throw HTTPError(.badRequest, message: "at most \(Self.casesMax) cases at once")
@@ -96,29 +96,36 @@ struct BulkForm {
     }
 
     /// Returns nil if a field is wrong. `form` then has the error.
-    mutating func action() -> BulkAction? {
-        let action: BulkAction
+    mutating func request() -> BulkRequest? {
+        var request = BulkRequest()
         switch kind {
         case .reply:
             let text = form.required("text")
-            action = .macro(text: text, steps: steps, keepOpen: form["status"] == Self.keepOpen)
-        case .macro: action = .macro(text: form["text"], steps: steps)
+            request.action = .macro(MacroAction(steps, saying: text))
+            request.keepOpen = form["status"] == Self.keepOpen
+        case .macro: request.action = .macro(MacroAction(steps, saying: form["text"]))
         case .resolve, .transfer, .priority, .tags:
             if steps.isEmpty {
                 let name = kind == .tags ? "add-tags" : kind == .transfer ? "queue" : "priority"
                 form.reject(name, t("This field is required."))
             }
-            action = .macro(text: "", steps: steps)
-        case .note: action = .note(form.required("text"))
-        case .take: action = .assignToMe
-        case .assign: action = .assign(to: form.required("agent"))
-        case .close: action = .close(notes: form.required("text"))
-        case .spam: action = .markSpam
-        case .delete: action = .delete
-        case .restore: action = .restore
+            request.action = .macro(MacroAction(steps, saying: ""))
+        case .note:
+            let text = form.required("text")
+            request.action = .note(.with { $0.text = text })
+        case .take: request.action = .assignToMe(EmptyAction())
+        case .assign:
+            let agent = form.required("agent")
+            request.action = .update(.with { $0.assignee = agent })
+        case .close:
+            let notes = form.required("text")
+            request.action = .close(.with { $0.notes = notes })
+        case .spam: request.action = .markSpam(EmptyAction())
+        case .delete: request.action = .delete(ReasonAction())
+        case .restore: request.action = .restore(EmptyAction())
         }
         checkSizes()
-        return form.isValid ? action : nil
+        return form.isValid ? request : nil
     }
 
     // MARK: Carrying
@@ -132,6 +139,6 @@ struct BulkForm {
     }
 
     static func hidden(_ target: BulkTarget) -> HTML {
-        Frame.hidden("case.\(target.id)", "\(target.version ?? 0).\(target.refusals)")
+        Frame.hidden("case.\(target.id)", "\(target.version).\(target.refusals)")
     }
 }

@@ -7,7 +7,7 @@ struct BulkResult: Component {
     let t: Language
     let bulk: BulkForm
     /// Nil before the action runs: the script then fills the frame.
-    var outcomes: [BulkOutcome]?
+    var failures: [BulkFailure]?
     /// The cases that failed, as far as they could be read.
     var records: [CaseID: Case] = [:]
 
@@ -18,9 +18,9 @@ struct BulkResult: Component {
     }
 
     var html: HTML {
-        let (total, failed) = (bulk.targets.count, (outcomes ?? []).filter { !$0.isDone })
-        let done = (outcomes?.count ?? 0) - failed.count
-        let waiting = outcomes == nil ? bulk.targets.map(BulkForm.hidden) : []
+        let (total, failed) = (bulk.targets.count, failures ?? [])
+        let done = failures == nil ? 0 : total - failed.count
+        let waiting = failures == nil ? bulk.targets.map(BulkForm.hidden) : []
         let mayRetry = failed.contains { $0.retry != nil }
         func count(_ done: String) -> String { t("\(done) of \(total) done") }
         return """
@@ -37,28 +37,16 @@ struct BulkResult: Component {
             """
     }
 
-    private func row(_ outcome: BulkOutcome) -> HTML {
-        let id = outcome.target.id
+    private func row(_ failure: BulkFailure) -> HTML {
+        let id = failure.target.id
         let view = bulk.back.hasPrefix("/desk/") ? bulk.back : DeskView.mine.path
         let link: HTML? = records[id].map { _ in
             #"<a class="button" href="\#(view)/\#(id)" target="_blank">\#(t("Open", context: "verb"))</a>"#
         }
         return """
-            <li data-case="\(id)">\(outcome.retry.map(BulkForm.hidden))\(Self.name(of: records[id], t))\
-            <p>\(reason(outcome))</p>\(link)</li>
+            <li data-case="\(id)">\(failure.retry.map(BulkForm.hidden))\(Self.name(of: records[id], t))\
+            <p>\(words(for: failure.error))</p>\(link)</li>
             """
-    }
-
-    private func reason(_ outcome: BulkOutcome) -> String {
-        guard let error = outcome.error else {
-            let steps = outcome.refusedSteps.map {
-                "\(t.label(of: $0.step)) – \(words(for: $0.error))"
-            }
-            let sent = bulk.form["text"].isEmpty ? [] : [t("The reply was sent.")]
-            let rest = bulk.steps.all.count > steps.count ? [t("The other steps were done.")] : []
-            return (sent + steps + rest).joined(separator: " ")
-        }
-        return words(for: error)
     }
 
     private func words(for error: CaseClientError) -> String {

@@ -29,17 +29,12 @@ extension DeskRoutes {
     private func advance(_ given: BulkForm, _ session: Session) async throws -> Response {
         var bulk = given
         let (options, step) = (CaseCallOptions(token: session.token), bulk.form["step"])
-        if step == "run", let action = bulk.action() {
+        if step == "run", let request = bulk.request() {
             var result = BulkResult(t: session.t, bulk: bulk)
             if bulk.form.values.given("check") == nil {
-                let outcomes = try await client.cases.bulk(
-                    action,
-                    on: bulk.targets,
-                    key: bulk.form["key"],
-                    options: options
-                )
-                result.outcomes = outcomes
-                result.records = await read(outcomes.filter { !$0.isDone }.map(\.target), options)
+                let failures = try await run(request, of: bulk, options)
+                result.failures = failures
+                result.records = await read(failures.map(\.target), options)
             }
             return html(page(bulk, session, result.html))
         }
@@ -55,7 +50,7 @@ extension DeskRoutes {
             choices.queues = try await client.directory.queues(options: options)
         }
         if step == "ask" { bulk.fill(from: choices.replies) }
-        let isAsked = step == "ask" && bulk.action() != nil
+        let isAsked = step == "ask" && bulk.request() != nil
         let records = await read(bulk.targets, options)
         var shown = BulkPage(session: session, bulk: bulk, records: records, choices: choices)
         if isAsked, let first = bulk.targets.compactMap({ records[$0.id] }).first {
@@ -65,6 +60,36 @@ extension DeskRoutes {
             page(bulk, session, isAsked ? shown.question : shown.fields),
             status: bulk.form.isValid ? .ok : .badRequest
         )
+    }
+
+    /// Runs the action on the form's cases, and returns those that were not done.
+    private func run(
+        _ action: BulkRequest,
+        of bulk: BulkForm,
+        _ options: CaseCallOptions
+    ) async throws -> [BulkFailure] {
+        let key = bulk.form["key"]
+        guard !key.isEmpty else { throw HTTPError(.badRequest, message: "the form has no key") }
+        var (waiting, failures) = (bulk.targets, [BulkFailure]())
+        while let round = waiting.first?.refusals {
+            let batch = waiting.filter { $0.refusals == round }.prefix(RequestLimits.bulkCasesMax)
+            var request = action
+            request.idempotencyKey = round == 0 ? key : "\(key)#\(round)"
+            request.cases = batch.map { target in
+                BulkCase.with { ($0.id, $0.version) = (target.id.description, target.version) }
+            }
+            do throws(CaseClientError) {
+                let results = try await client.cases.bulk(request, options: options)
+                failures += zip(batch, results).compactMap { BulkFailure($0, $1) }
+            } catch {
+                guard error.code != .unauthenticated else { throw error }
+                // The remaining batches would fail alike.
+                return failures + waiting.map { BulkFailure(target: $0, error: error) }
+            }
+            let sent = Set(batch.map(\.id))
+            waiting.removeAll { sent.contains($0.id) }
+        }
+        return failures
     }
 
     /// The page has no sidebar, whose counts would need every shard. The script shows its pane

@@ -18,12 +18,12 @@ struct Composer: Component {
     private var t: Language { session.t }
     private var record: Case { opened.record }
     private var form: Form { refused?.form ?? Form(t) }
-    private var mayReply: Bool { record.actions.contains("comment") }
+    private var mayReply: Bool { record.allows(.comment) }
     private var customer: String { t.customer(of: record) }
 
     var html: HTML {
         let kept = mayReply ? nil : Frame.keptDrafts(t)
-        guard mayReply || record.actions.contains("note") else { return "\(kept)" }
+        guard mayReply || record.allows(.note) else { return "\(kept)" }
         let isNote = !mayReply || refused?.step == .note
         let (toCustomer, toTeam) = (t("Reply to \(customer)"), t("Write an internal note"))
         let prompt = isNote ? toTeam : toCustomer
@@ -117,7 +117,7 @@ struct Composer: Component {
             #"class="primary" data-key="Ctrl Enter" title="\#(title)""#
         )
         var others: [HTML] = []
-        if record.actions.contains("propose-solution") {
+        if record.allows(.proposeSolution) {
             let label = t("Send and resolve")
             let attributes: HTML = """
                 data-key="Ctrl Shift Enter" data-next \
@@ -130,7 +130,7 @@ struct Composer: Component {
             if pends, isTurn {
                 let label: HTML = "\(Icon.open.html())\(t("Send and keep open"))"
                 others.append(button(.keepOpen, label, "data-command"))
-            } else if !pends, record.actions.contains("request-info") {
+            } else if !pends, record.allows(.requestInfo) {
                 let label: HTML = "\(Icon.waiting.html())\(t("Send and wait"))"
                 others.append(button(.wait, label, "data-command"))
             }

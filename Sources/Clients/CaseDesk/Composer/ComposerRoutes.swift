@@ -57,18 +57,21 @@ extension DeskRoutes {
         var status = HTTPResponse.Status.badRequest
         if reply.isValid, !isCheck {
             do {
-                guard reply.steps.isEmpty else {
-                    let rest = try await desk.run(reply, on: CaseID(checking: caseID))
-                    return .redirect(to: view.path + rest)
-                }
                 // A solution collides with the same changes as any other reply.
-                let name = reply.step == .note ? "note" : "comment"
+                let name = reply.step == .note ? "note" : ActionName.comment.slug
                 try await desk.execute(
                     reply.operation,
                     named: name,
                     on: CaseID(checking: caseID),
                     values
                 )
+                // A macro's transfer can take the case out of the user's sight.
+                if !reply.steps.queue.isEmpty,
+                    try await desk.visible(CaseID(checking: caseID)) == nil
+                {
+                    return .redirect(to: view.path)
+                }
+                guard reply.steps.isEmpty else { return .redirect(to: "\(view.path)/\(caseID)") }
                 // The stream of events brings a chat's line, and the list's new row.
                 guard values["only"] != "receipt" else { return Response(status: .noContent) }
                 let part = values["only"] == "case" ? "?only=case" : ""

@@ -8,7 +8,7 @@ import WebPages
 ///
 /// They are a text field, so the scripts save, restore and clear them with the reply. Each step is
 /// `KIND=VALUE=LABEL`, percent-encoded, before a space. The browser can't gain a right by changing
-/// them, because each runs as an action of the user's.
+/// them, because each needs the right of the action that makes it alone.
 struct MacroField: Component {
     /// The most steps of one reply. The steps of several macros add up.
     static let stepsMax = 64
@@ -51,54 +51,6 @@ struct MacroField: Component {
     }
 }
 
-/// Says which steps of a macro were refused, and why. The reply itself was sent, so its form is
-/// accepted, and the page that it redirects to shows this strip.
-struct MacroRefusals: Component {
-    private static let prefix = "macro "
-
-    let t: Language
-    let content: Desk.Content
-    private let refusals: [(step: MacroStep, remark: String)]
-
-    /// Returns nil if `done` tells of no macro.
-    init?(_ t: Language, done: String, content: Desk.Content) {
-        guard done.hasPrefix(Self.prefix) else { return nil }
-        (self.t, self.content) = (t, content)
-        refusals = done.split(separator: " ").prefix(MacroField.stepsMax).compactMap(
-            MacroField.step
-        )
-    }
-
-    /// The value of `done` for a result. Empty if no step was refused.
-    static func done(after result: MacroResult) -> String {
-        let tokens = result.refusals.map { MacroField.token($0.step, $0.error.kindName) }
-        return tokens.isEmpty ? "" : prefix + tokens.joined(separator: " ")
-    }
-
-    var html: HTML {
-        let sentences = refusals.map { step, kind in
-            t(
-                "“\(t.label(of: step, among: content.allQueues))” was not done. \(reason(step, kind))"
-            )
-        }
-        // The next case may be open by now, so the strip names its own.
-        let link = content.opened.map { opened -> HTML in
-            #"<a href="\#(content.view.path)/\#(opened.record.id)" translate="no">\#(opened.record.title)</a>: "#
-        }
-        return """
-            <div class="strip" id="macro-refused" role="alert"><span>\(link)\(sentences.joined(separator: " "))</span>\
-            <button type="button" class="icon bare" aria-label="\(t("Close"))">\(Icon.close.html())</button></div>
-            """
-    }
-
-    private func reason(_ step: MacroStep, _ name: String) -> String {
-        let kind = ErrorKind(rawValue: name) ?? .damaged
-        if case .addTag = step, kind == .tooLong { return t.words(for: .tooMany) }
-        if case .queue = step, kind == .invalid { return t.words(for: .notFound) }
-        return t.words(for: kind)
-    }
-}
-
 extension Language {
     /// Describes a macro's step. `queues` have the display names.
     func label(of step: MacroStep, among queues: [Queue] = []) -> String {
@@ -109,30 +61,5 @@ extension Language {
         case .queue(let queue): self("Transfer to \(queues.title(of: queue))")
         case .status(let status): self("Set status to \(word(for: status))")
         }
-    }
-}
-
-extension Desk {
-    /// Sends a reply with its steps. Returns the rest of the next page's address: the case, if the
-    /// user can still see it, and the steps that were refused.
-    func run(_ reply: ReplyForm, on caseID: CaseID) async throws -> String {
-        let values = reply.form.values
-        let result = try await checkingCollisions(named: "comment", on: caseID, values) {
-            version,
-            options throws(CaseClientError) in
-            try await client.cases.run(
-                reply.stepsToRun,
-                saying: reply.hasText ? values["text"] : "",
-                on: caseID,
-                expecting: version,
-                keepOpen: reply.step == .keepOpen,
-                options: options,
-                complete: { reply.completing($0) }
-            )
-        }
-        let isSeen = reply.steps.queue.isEmpty ? true : try await visible(caseID) != nil
-        let done = MacroRefusals.done(after: result)
-        return (isSeen ? "/\(caseID)" : "")
-            + (done.isEmpty ? "" : "?done=\(DeskView.encoded(done))")
     }
 }

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseModel
 import Foundation
 import Translations
 import WebPages
@@ -10,14 +11,13 @@ struct ReplyForm: Sendable {
         case send, resolve, wait, note, later
         case keepOpen = "keep-open"
 
-        /// The action's name in `Case.actions`.
-        var action: String {
+        var action: ActionName {
             switch self {
-            case .send, .keepOpen: "comment"
-            case .resolve: "propose-solution"
-            case .wait: "request-info"
-            case .note: "note"
-            case .later: "schedule-reply"
+            case .send, .keepOpen: .comment
+            case .resolve: .proposeSolution
+            case .wait: .requestInfo
+            case .note: .note
+            case .later: .scheduleReply
             }
         }
     }
@@ -50,6 +50,10 @@ struct ReplyForm: Sendable {
 
     var operation: CaseOperation {
         let text = form.values["text"]
+        guard steps.isEmpty else {
+            let macro = MacroAction(stepsToRun, saying: form["text"].isEmpty ? "" : text)
+            return completing(.macro(macro, keepOpen: step == .keepOpen))
+        }
         let operation: CaseOperation =
             switch step {
             case .send: .comment(text)
@@ -62,17 +66,15 @@ struct ReplyForm: Sendable {
         return completing(operation)
     }
 
-    var hasText: Bool { !form["text"].isEmpty }
-
     /// The steps, with the status that the pressed button asks for.
-    var stepsToRun: MacroSteps {
+    private var stepsToRun: MacroSteps {
         var steps = steps
         steps.status = [.resolve: .resolved, .wait: .pending][step] ?? steps.status
         return steps
     }
 
     /// Adds the attachments and recipients to the action that carries the text.
-    func completing(_ operation: CaseOperation) -> CaseOperation {
+    private func completing(_ operation: CaseOperation) -> CaseOperation {
         let values = form.values
         guard let copies else { return operation.attaching(values.files) }
         return operation.attaching(values.files).inCopy(values, adding: copies.cc)
@@ -81,7 +83,7 @@ struct ReplyForm: Sendable {
 
     func collisionCheck(by writer: String) -> CollisionCheck {
         // A solution collides with the same changes as any other reply.
-        CollisionCheck(form.values, for: "comment", by: writer)
+        CollisionCheck(form.values, for: ActionName.comment.slug, by: writer)
     }
 
     /// Finds, without sending, the refusals that can be foreseen. The agent then sees them before
@@ -89,14 +91,35 @@ struct ReplyForm: Sendable {
     mutating func check(_ opened: Desk.Opened, queues: [Queue], by writer: String) {
         copies?.rejectOwn(of: queues, in: &form)
         collides = opened.entries.contains(where: collisionCheck(by: writer).contains)
-        if !collides, !opened.record.actions.contains(step.action) {
+        if !collides, !opened.record.allows(step.action) {
             form.reject("", form.t.words(for: .wrongStatus))
         }
+    }
+
+    /// Describes the macro's step that `error` is about, if it is about one.
+    private func refusedStep(_ error: CaseClientError) -> String? {
+        let refused = stepsToRun.all.filter { step in
+            switch step {
+            case .addTag: error.field.hasPrefix("macro.add_tags")
+            case .removeTag: error.field.hasPrefix("macro.remove_tags")
+            case .priority: false
+            case .queue: error.field == "macro.queue"
+            case .status: error.field == "macro.status"
+            }
+        }
+        return refused.isEmpty ? nil : refused.map { form.t.label(of: $0) }.joined(separator: ", ")
     }
 
     mutating func reject(_ error: CaseClientError) {
         collides = error.kind == .staleVersion
         guard !collides, !CopyFields.reject(error, in: &form) else { return }
+        if let step = refusedStep(error) {
+            let reason = form.t.refusal(error, namesField: false)
+            return form.reject(
+                "",
+                form.t("Nothing was sent, because “\(step)” was refused. \(reason)")
+            )
+        }
         form.reject(error, fields: ["message": "text", "question": "text", "files": "text"])
     }
 }

@@ -22,7 +22,7 @@ struct SendLater: Component {
     private var t: Language { form.t }
 
     var isOffered: Bool {
-        record.actions.contains("schedule-reply") && record.scheduledReply?.isDraft != false
+        record.allows(.scheduleReply) && record.scheduledReply?.isDraft != false
     }
 
     var html: HTML {
@@ -37,7 +37,7 @@ struct SendLater: Component {
         }
         var statuses: [Field.Option] = [("", pends ? t("Set to Pending") : t("Keep the status"))]
         if pends { statuses.append(("keep-open", t("Keep open"))) }
-        if record.actions.contains("propose-solution") {
+        if record.allows(.proposeSolution) {
             statuses.append(("resolve", t("Resolve")))
         }
         var form = form

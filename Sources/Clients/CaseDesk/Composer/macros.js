@@ -1,5 +1,5 @@
 // The steps of macros in the composer. The field `steps` is the only place that holds them. See `MacroField`.
-import { make, showStrip } from "../Components/strip.js";
+import { make } from "../Components/strip.js";
 import { composer } from "../Frame/drafts.js";
 
 const stepsOf = text => text.split(" ").filter(Boolean);
@@ -42,13 +42,3 @@ document.addEventListener("reset", () => setTimeout(showSteps));
 
 // Returns the words of the strip for undo, if the form has steps and no message for the customer.
 export const wordsFor = ({ form, body }) => body.get("steps") && !body.get("text").trim() ? { sent: form.querySelector("#steps").dataset.done } : {};
-
-// Shows the steps that were refused, until the user closes the strip. See `MacroRefusals`.
-function showRefusals(page) {
-  const strip = page.querySelector("#macro-refused");
-  if (!strip) return;
-  strip.removeAttribute("id");
-  strip.querySelector("button").onclick = () => strip.remove();
-  showStrip(strip);
-}
-document.addEventListener("form:accepted", ({ detail: page }) => showRefusals(page));

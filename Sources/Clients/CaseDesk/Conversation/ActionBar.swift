@@ -1,4 +1,5 @@
 import CaseClient
+import CaseModel
 import Translations
 import WebPages
 
@@ -8,7 +9,7 @@ import WebPages
 /// The three in the middle keep their places. One that is unavailable is grey, and says why when
 /// it is pressed.
 struct ActionBar: Component {
-    private static let fixed = ["propose-solution", "park", "transfer-to-queue"]
+    private static let fixed = [ActionName.proposeSolution.slug, "park", "transfer-to-queue"]
 
     let forms: ActionForms
     /// True for the roles that work on cases. Others see only the buttons that they can press.
@@ -43,7 +44,7 @@ struct ActionBar: Component {
     }
 
     private var mergeLink: [HTML] {
-        guard record.actions.contains("merge") else { return [] }
+        guard record.allows(.merge) else { return [] }
         let title = t("Merge with another case")
         return [
             """
@@ -54,7 +55,7 @@ struct ActionBar: Component {
     }
 
     private var redactLinks: [HTML] {
-        guard record.actions.contains("redact") else { return [] }
+        guard record.allows(.redact) else { return [] }
         let view = forms.content.view
         let pages = [
             (t("Redact words"), RedactWordsPage.path(record.id, view)),
@@ -71,14 +72,14 @@ struct ActionBar: Component {
     /// Says why a button is unavailable.
     private func obstacle(to button: ActionButton) -> String {
         let isTransfer = button.action == "transfer-to-queue"
-        if isTransfer, record.actions.contains(button.action) {
+        if isTransfer, record.allows(slug: button.action) {
             return t("There is no other queue or teammate to transfer it to.")
         }
         let isLive = record.stage != .done
         guard isLive, button.action != "park" || record.status != .parked else {
             return t.words(for: .wrongStatus)
         }
-        if record.actions.contains("propose-solution") { return t.words(for: .notOwner) }
-        return t.words(for: record.actions.contains("note") ? .needsSupervisor : .wrongTeam)
+        if record.allows(.proposeSolution) { return t.words(for: .notOwner) }
+        return t.words(for: record.allows(.note) ? .needsSupervisor : .wrongTeam)
     }
 }

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseModel
 import Foundation
 import Translations
 import WebPages
@@ -40,7 +41,7 @@ struct ActionForms {
     /// True if the cluster allows the action, and its form has something to choose from.
     func offers(_ button: ActionButton) -> Bool {
         if button.fields.contains(.queue) { return !transferChoices.isEmpty }
-        return record.actions.contains(button.action)
+        return record.allows(slug: button.action)
             && (button.action != "assign-to-me" || mayTake)
             && (!button.fields.contains(.agent) || !agents.isEmpty)
     }
@@ -58,7 +59,7 @@ struct ActionForms {
     /// The queues that the case can be transferred to. Queues whose team has no members are
     /// excluded.
     var queues: [Queue] {
-        guard record.actions.contains("transfer-to-queue") else { return [] }
+        guard record.allows(.transferToQueue) else { return [] }
         let served = Set(content.colleagues.flatMap(\.teams))
         return content.allQueues.filter { $0.name != record.queue && served.contains($0.team) }
     }
@@ -72,9 +73,9 @@ struct ActionForms {
     /// The other queues, and the teammates of the case's team. See `ActionRequest`.
     private var transferChoices: [Field.Option] {
         // A supervisor assigns a case without an owner, so that it counts as no transfer.
-        let kind = record.owner.isEmpty && record.actions.contains("reassign") ? "assign" : "agent"
+        let kind = record.owner.isEmpty && record.allows(.reassign) ? "assign" : "agent"
         let teammates =
-            record.actions.contains("transfer-to-agent")
+            record.allows(.transferToAgent)
             ? agents.filter { $0.teams.contains(record.team) } : []
         return queues.map { ("queue.\($0.name)", t("Queue: \($0.title)")) }
             + teammates.map { ("\(kind).\($0.name)", $0.title) }
@@ -90,9 +91,10 @@ struct ActionForms {
 
     /// The menu's second way to resolve a case, which takes a resolution note.
     var resolveWithNote: [HTML] {
-        guard var button = ActionButton.named("propose-solution"), offers(button) else { return [] }
+        guard var button = ActionButton.named(ActionName.proposeSolution.slug), offers(button)
+        else { return [] }
         (button.label, button.key, button.fields) = (Phrase("Resolve with a note"), "", [.note])
-        return [html(button, id: Self.noteFormID, path: "propose-solution?note")]
+        return [html(button, id: Self.noteFormID, path: "\(ActionName.proposeSolution.slug)?note")]
     }
 
     /// `isNext` highlights the button as the usual next step.
@@ -123,7 +125,7 @@ struct ActionForms {
             )
         }
         guard !button.actsAtOnce, !button.fields.isEmpty else {
-            let resolves = button.action == "propose-solution" ? " data-resolve" : ""
+            let resolves = button.action == ActionName.proposeSolution.slug ? " data-resolve" : ""
             return wrapped(
                 "\(Frame.hidden("from", record.owner))<button \(hints)\(resolves)>\(label)</button>"
             )

@@ -5,7 +5,7 @@ import WebPages
 
 /// A submitted form of a case, as an action for the cluster.
 struct ActionRequest {
-    /// The action's name in `Case.actions`.
+    /// The action's `ActionName.slug`.
     let name: String
     private var form: FormValues
 
@@ -20,7 +20,8 @@ struct ActionRequest {
             form[kind] = parts.dropFirst().first ?? ""
             self.name = parts.first == "assign" ? "reassign" : "transfer-to-\(kind)"
         // A text marked as a note is saved as a note, regardless of the button pressed.
-        case "comment", "request-info": self.name = values["kind"] == "note" ? "note" : name
+        case ActionName.comment.slug, "request-info":
+            self.name = values["kind"] == "note" ? "note" : name
         default: self.name = name
         }
     }
@@ -57,11 +58,14 @@ struct ActionRequest {
         case "erase" where form.given("part") != nil && form["sure"].isEmpty:
             throw .invalid("sure")
         case "mark-sender": form["kind"] = form["as"]
-        case "close": form["text"] = form["note"]
+        case "close": form["notes"] = form["note"]
+        case "add-tag", "remove-tag": form["tag"] = form["text"]
         default: break
         }
         let action = CaseOperation(named: name) { form[$0] }?.attaching(form.files)
-        return ["comment", "request-info", "propose-solution"].contains(name)
+        return [ActionName.comment.slug, "request-info", ActionName.proposeSolution.slug].contains(
+            name
+        )
             ? action?.inCopy(form) : action
     }
 }

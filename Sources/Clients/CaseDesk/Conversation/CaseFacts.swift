@@ -71,7 +71,7 @@ struct CaseFacts: Component {
         _ form: CaseForm,
         _ fields: HTML
     ) -> HTML {
-        guard record.actions.contains(action) else { return value }
+        guard record.allows(slug: action) else { return value }
         let shortcut: HTML? = key.isEmpty ? nil : #" data-key="\#(key)""#
         // The query keeps the drafts of forms that post the same action apart.
         let markup = form.html(
@@ -149,7 +149,7 @@ struct CaseFacts: Component {
     }
 
     private var tags: HTML {
-        let mayRemove = record.actions.contains("remove-tag")
+        let mayRemove = record.allows(.removeTag)
         let tags = record.tags.map { tag -> HTML in
             guard mayRemove else { return #"<span class="tag">\#(tag)</span>"# }
             let remove = t("Remove the tag \(tag)")
@@ -158,7 +158,7 @@ struct CaseFacts: Component {
                 <button class="bare" data-command aria-label="\(remove)" title="\(remove)">\(Icon.close.html())</button></form>
                 """
         }
-        guard record.actions.contains("add-tag") else { return "\(tags)" }
+        guard record.allows(.addTag) else { return "\(tags)" }
         let form = form("tags")
         let add = editable(
             #"<span class="unseen">\#(t("Add a tag"))</span>\#(Icon.plus.html())"#,

@@ -58,8 +58,8 @@ extension DeskPage.RejectedForm {
     /// The names of the forms' fields, where they differ from the cluster's.
     private var fieldNames: [String: String] {
         switch action {
-        case "close": ["notes": "note", "text": "note"]
-        case "add-tag": ["tag": "text", "tags": "text", "add-tag": "text"]
+        case "close": ["notes": "note"]
+        case "add-tag": ["tag": "text", "tags": "text"]
         case ProfileForms.action: ["add_identities": "identity", "add_note": "remark"]
         case "erase": ["sure": "sure", "reason": "reason"]
         case "transfer-to-queue", "transfer-to-agent", "reassign":
@@ -83,7 +83,7 @@ extension DeskPage.RejectedForm {
 
     /// True if a `CaseForm` shows the error beside one of its fields.
     func isBesideField(of record: Case, _ t: Language) -> Bool {
-        record.actions.contains(action) && hasFieldError(t)
+        record.allows(slug: action) && hasFieldError(t)
     }
 
     /// True if the error concerns one of the form's fields.

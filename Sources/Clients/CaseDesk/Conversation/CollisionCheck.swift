@@ -1,4 +1,5 @@
 import CaseClient
+import CaseModel
 import WebPages
 
 /// Detects changes to a case that a user must see before their message is sent.
@@ -23,14 +24,15 @@ struct CollisionCheck {
         begun = UInt64(form["version"]) ?? 0
         seen = UInt64(form["seen"]) ?? 0
         isWritten =
-            action == "propose-solution" || ActionButton.named(action)?.fields.isEmpty != true
+            action == ActionName.proposeSolution.slug
+            || ActionButton.named(action)?.fields.isEmpty != true
         self.writer = writer
     }
 
     func contains(_ entry: CaseEntry) -> Bool {
         guard entry.version > begun, entry.author.id != writer else { return false }
         // An assignment has an entry of its own, and a declined case is free for anybody.
-        let isOffer = entry.newValue == CaseStatus.assigned.label || entry.action == "decline"
+        let isOffer = entry.newValue == CaseStatus.assigned.label || entry.actionName == .decline
         let isTransition =
             entry.kind == .assignment
             ? !entry.newValue.isEmpty && entry.newValue != writer
@@ -74,20 +76,6 @@ extension Desk {
         on caseID: CaseID,
         _ form: FormValues
     ) async throws -> Receipt {
-        try await checkingCollisions(named: name, on: caseID, form) {
-            version,
-            options throws(CaseClientError) in
-            try await client.cases.execute(action, on: caseID, expecting: version, options: options)
-        }
-    }
-
-    /// Does the same for any `attempt`, which gets the version to expect and its key.
-    func checkingCollisions<Outcome>(
-        named name: String,
-        on caseID: CaseID,
-        _ form: FormValues,
-        _ attempt: (UInt64?, CaseCallOptions) async throws(CaseClientError) -> Outcome
-    ) async throws -> Outcome {
         let collision = CollisionCheck(form, for: name, by: session.me.name)
         // An internal note cannot conflict with other replies, so skip the version check.
         var version = name == "note" ? nil : UInt64(form["version"])
@@ -95,7 +83,12 @@ extension Desk {
         var changes = 0
         while true {
             do throws(CaseClientError) {
-                return try await attempt(version, .init(idempotencyKey: key, token: session.token))
+                return try await client.cases.execute(
+                    action,
+                    on: caseID,
+                    expecting: version,
+                    options: CaseCallOptions(idempotencyKey: key, token: session.token)
+                )
             } catch {
                 guard error.kind == .staleVersion, let now = error.currentVersion,
                     changes < Self.changesMax

@@ -135,7 +135,7 @@ struct ConversationLog {
                 lines += chat.end()
                 let step = Step(entry: entry, text: text)
                 // The customer's verdicts are never folded away.
-                if entry.kind == .survey || entry.action == "reject-solution" {
+                if entry.kind == .survey || entry.actionName == .rejectSolution {
                     lines += folded(steps) + folded([step], mark: mark)
                     if isFirstUnread { readUpTo = nil }
                     steps = []

@@ -57,10 +57,6 @@ extension DeskRoutes {
             let query = SpamStep(name, receipt)?.query ?? StepResult.query(after: name)
             return .redirect(to: path + query)
         } catch let error as CaseClientError {
-            // Treat an update that changes nothing as successful.
-            if name == "update", error.field == "update" {
-                return .redirect(to: "/desk/\(view.address)/\(caseID)")
-            }
             guard Self.isForms(error) else { throw error }
             var page = DeskPage(
                 session: session,

@@ -35,7 +35,7 @@ extension CaseFacts {
         let values = opened.record.fields
         let defined = opened.fields.compactMap { field -> (String, HTML)? in
             let value = values.first { $0.name == field.name }?.value ?? ""
-            guard !value.isEmpty || opened.record.actions.contains("update") else { return nil }
+            guard !value.isEmpty || opened.record.allows(.update) else { return nil }
             return (field.title, editable(value, of: field))
         }
         let others = values.filter { pair in !opened.fields.contains { $0.name == pair.name } }

@@ -46,7 +46,8 @@ struct EventLine {
         case (.status, "parked"): parking
         case (.status, "waiting") where entry.newValue != "requester":
             t.markup("\(actor) is waiting on \(entry.newValue)")
-        case (.assignment, _) where ["take-back", "escalate"].contains(transition?.action): nil
+        case (.assignment, _)
+        where transition?.actionName == .takeBack || transition?.actionName == .escalate: nil
         case (.assignment, "owner") where !entry.newValue.isEmpty: assignment
         case (.assignment, "queue"):
             isAutomatic || entry.role == .intake
@@ -98,7 +99,7 @@ struct EventLine {
     }
 
     private var statusChange: HTML? {
-        switch ActionName(label: entry.action) {
+        switch entry.actionName {
         case .accept: t.markup("Accepted by \(actor)")
         case .decline:
             isAutomatic

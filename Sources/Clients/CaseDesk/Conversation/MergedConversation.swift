@@ -82,7 +82,7 @@ struct MergedConversation: Component {
     /// offer stays until staff reply.
     private var leftCopies: [HTML] {
         let (record, link) = (log.record, LinkKind.mergedFrom.label)
-        guard record.actions.contains("mark-sender") else { return [] }
+        guard record.allows(.markSender) else { return [] }
         let repliedAt = entries.last { $0.kind == .comment && $0.isByStaff }?.number ?? 0
         let undos = entries.filter {
             $0.field == link && $0.newValue.isEmpty && $0.number > repliedAt
@@ -153,7 +153,7 @@ struct MergedConversation: Component {
     }
 
     private func undoButton(_ record: Case) -> HTML? {
-        guard record.actions.contains("undo-merge") else { return nil }
+        guard record.allows(.undoMerge) else { return nil }
         return """
             <form method="post" action="/cases/\(record.id)/undo-merge">\
             \(ActionForms.frame(record, view, client, hasVersion: false))<button>\(Icon.undo.html())\(t("Undo merge"))</button></form>
@@ -165,7 +165,7 @@ struct MergedConversation: Component {
     private func copyButton(_ source: Case) -> HTML? {
         let target = log.record
         guard !source.belongs(to: customer) else { return addressButton(source) }
-        guard target.actions.contains("mark-sender"), source.isLeftOut(of: target) else {
+        guard target.allows(.markSender), source.isLeftOut(of: target) else {
             return nil
         }
         let words = t("Your replies here don't reach \(t.markedCustomer(of: source)).")
@@ -182,7 +182,7 @@ struct MergedConversation: Component {
     /// Offers the address of the customer's merged case, if the open case has no way to them.
     private func addressButton(_ source: Case) -> HTML? {
         let (target, address) = (log.record, source.replyAddress)
-        guard target.noWay, target.actions.contains("update"), !address.isEmpty else { return nil }
+        guard target.noWay, target.allows(.update), !address.isEmpty else { return nil }
         return """
             <form class="row sender" method="post" action="/cases/\(target.id)/add-address?\(source.id)" data-live>\
             \(ActionForms.frame(target, view, client, hasVersion: false))\(Frame.hidden("address", address))\
@@ -200,7 +200,7 @@ struct OtherCaseHint: Component {
     var html: HTML {
         let record = opened.record
         let live = opened.others.filter { $0.takesMerge && $0.status != .resolved }
-        guard record.actions.contains("merge"), let other = live.first else {
+        guard record.allows(.merge), let other = live.first else {
             return #"<p id="twin" hidden></p>"#
         }
         let title = Frame.link(to: other.id, other.title)

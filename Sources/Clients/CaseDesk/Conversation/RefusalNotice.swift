@@ -31,7 +31,7 @@ struct RefusalNotice: Component {
     private func words(for reply: ReplyForm) -> HTML? {
         guard reply.collides else { return reply.form.errors[""].map { "<b>\($0)</b>" } }
         let anyway: HTML? =
-            record.actions.contains(reply.step.action)
+            record.allows(reply.step.action)
             ? #"<button class="primary" form="composer" name="step" value="\#(reply.form["step"])">\#(t("Send anyway"))</button>"#
             : nil
         return collision(reply.collisionCheck(by: session.me.name), anyway)
@@ -64,7 +64,7 @@ struct RefusalNotice: Component {
     }
 
     private func anyway(_ rejection: DeskPage.RejectedForm) -> HTML? {
-        guard record.actions.contains(rejection.action), let form = rejection.form.given("part")
+        guard record.allows(slug: rejection.action), let form = rejection.form.given("part")
         else { return nil }
         return """
             <button class="primary" form="\(form)" name="preset" value="\(rejection.form["preset"])">\

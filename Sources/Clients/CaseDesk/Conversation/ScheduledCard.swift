@@ -1,4 +1,5 @@
 import CaseClient
+import CaseModel
 import Foundation
 import Translations
 import WebPages
@@ -70,7 +71,7 @@ struct ScheduledCard: Component {
     }
 
     private func buttons(_ reply: ScheduledReply, _ message: CaseEntry) -> HTML? {
-        guard record.actions.contains("cancel-scheduled-reply") else { return nil }
+        guard record.allows(.cancelScheduledReply) else { return nil }
         func form(_ action: String, _ button: HTML) -> HTML {
             """
             <form method="post" action="/cases/\(record.id)/\(action)" data-live>\
@@ -78,24 +79,25 @@ struct ScheduledCard: Component {
             """
         }
         var forms: [HTML] = []
-        if record.actions.contains("comment") {
+        if record.allows(.comment) {
             let edit: HTML = """
                 <button class="with-script" name="discard" value="yes" data-command="\(t("Edit the scheduled reply"))" \
                 data-advice="\(t("This reply is no longer scheduled. Send it, or schedule it again."))" \
                 data-edit="\(composerValues(reply, message))">\(t("Edit"))</button>
                 """
-            forms.append(form("cancel-scheduled-reply?edit", edit))
+            forms.append(form("\(ActionName.cancelScheduledReply.slug)?edit", edit))
         }
-        if record.actions.contains("send-scheduled-reply") {
+        if record.allows(.sendScheduledReply) {
             let send: HTML =
                 #"<button data-command="\#(t("Send the scheduled reply now"))">\#(t("Send now"))</button>"#
-            forms.append(form("send-scheduled-reply", send))
+            forms.append(form(ActionName.sendScheduledReply.slug, send))
         }
         let cancel: HTML =
             reply.isDraft
             ? #"<button class="bare" name="discard" value="yes" data-command="\#(t("Discard the draft"))">\#(t("Discard"))</button>"#
             : #"<button class="bare" data-command="\#(t("Cancel the scheduled reply"))">\#(t("Cancel"))</button>"#
-        return #"<div class="row">\#(forms)\#(form("cancel-scheduled-reply", cancel))</div>"#
+        return
+            #"<div class="row">\#(forms)\#(form(ActionName.cancelScheduledReply.slug, cancel))</div>"#
     }
 
     /// The values of the composer's fields as a query string, for `later.js`.

@@ -19,14 +19,14 @@ struct SenderButtons {
             let other = Frame.link(to: link.caseID, link.number.label)
             return "<small>\(t.markup("Split into case \(other)"))</small>"
         }
-        let mayMark = record.actions.contains("mark-sender")
+        let mayMark = record.allows(.markSender)
         func mark(_ kind: SenderKind, _ title: String) -> [HTML] {
             mayMark ? [#"<button name="as" value="\#(kind.label)">\#(title)</button>"#] : []
         }
         let (address, customer) = (entry.author.email, t.customer(of: record))
         let isInProfile = profile?.addresses.contains(address.lowercased()) == true
         let split: [HTML] =
-            record.actions.contains("split")
+            record.allows(.split)
             ? [
                 #"<button formaction="/cases/\#(record.id)/split">\#(t("Split into a new case"))</button>"#
             ] : []
@@ -71,7 +71,7 @@ struct SenderButtons {
     /// Offers to make the sender of a mail that a colleague has forwarded the customer. The forward
     /// then becomes internal, with the colleague's remark.
     private func originalSender(of entry: CaseEntry) -> HTML {
-        guard let address = entry.detail("forwarded_from"), record.actions.contains("update"),
+        guard let address = entry.detail("forwarded_from"), record.allows(.update),
             entry.author.email == record.requester.address
         else { return .nothing }
         let (name, subject) = (

@@ -44,7 +44,10 @@ struct StepResult: Component {
         case .park: (t("Case parked"), "resume")
         case .waitForExternal: (t("Waiting on a third party"), "resume")
         case .transferToQueue:
-            (queue.map { t("Transferred to \($0)") } ?? t("Case transferred"), "take-back")
+            (
+                queue.map { t("Transferred to \($0)") } ?? t("Case transferred"),
+                ActionName.takeBack.slug
+            )
         case .transferToAgent:
             (owner.map { t("Transferred to \($0)") } ?? t("Case transferred"), nil)
         case .delete where record == nil:
@@ -80,7 +83,7 @@ struct StepResult: Component {
     }
 
     private func button(_ action: String, on record: Case?) -> Strip.Button? {
-        guard let record, record.actions.contains(action), let button = ActionButton.named(action)
+        guard let record, record.allows(slug: action), let button = ActionButton.named(action)
         else { return nil }
         // The form has no version, because it stays on screen while other cases open.
         return Strip.Button(

@@ -1,6 +1,7 @@
 import CaseChannels
 import CaseClient
 import CaseLabels
+import CaseModel
 import Translations
 import WebPages
 
@@ -135,8 +136,8 @@ struct CustomerCasePage: Component {
 
     /// The reply form, with the question above it if there is a solution; or why there is none.
     private var nextStep: HTML {
-        var typed = values(of: "comment", "accept-solution", "reject-solution")
-        guard record.actions.contains("comment") || record.isMerged && !hasTargetEnded else {
+        var typed = values(of: ActionName.comment.slug, "accept-solution", "reject-solution")
+        guard record.allows(.comment) || record.isMerged && !hasTargetEnded else {
             return closed(unsent: typed["text"])
         }
         // The case that goes on may be about more, so its agent reads the answer and decides.
@@ -152,7 +153,7 @@ struct CustomerCasePage: Component {
         field.isLabelHidden = true
         // The question's buttons belong to the same form, so either sends the typed text too.
         return form(
-            "comment",
+            ActionName.comment.slug,
             #"class="composer write" data-live data-case="\#(record.id)""#,
             """
             \(unverifiedNotice)\(reopenedNotice)\(question)\(handOverNotice)\(mergeNotice)\(Frame.alert(typed.errors[""] ?? ""))\(field)\
@@ -172,9 +173,10 @@ struct CustomerCasePage: Component {
     /// Confirms "No, I still need help", until the next message of ours.
     private var reopenedNotice: HTML? {
         let last = entries.last {
-            $0.action == "reject-solution" || $0.kind == .comment && $0.isByStaff
+            $0.actionName == .rejectSolution || $0.kind == .comment && $0.isByStaff
         }
-        guard last?.action == "reject-solution", [.new, .assigned, .open].contains(record.status),
+        guard last?.actionName == .rejectSolution,
+            [.new, .assigned, .open].contains(record.status),
             handOverNotice == nil
         else { return nil }
         let words = t(
@@ -219,7 +221,7 @@ struct CustomerCasePage: Component {
         }
         let isSolved = choice == .works
         let action = isSolved ? "accept-solution" : "reject-solution"
-        guard record.actions.contains(action) else { return nil }
+        guard record.allows(slug: action) else { return nil }
         let heading =
             isSolved
             ? t("Good to hear! Confirm below, and we close the case.")
@@ -238,8 +240,8 @@ struct CustomerCasePage: Component {
 
     private var question: HTML? {
         // After an AI agent's offer there is nothing to reject, and a person's reply supersedes it.
-        let mayReject = record.actions.contains("reject-solution")
-        guard record.actions.contains("accept-solution"), mayReject || record.firstResponseAtMs == 0
+        let mayReject = record.allows(.rejectSolution)
+        guard record.allows(.acceptSolution), mayReject || record.firstResponseAtMs == 0
         else { return nil }
         let reject: HTML =
             #"<button formaction="\#(path)/reject-solution">\#(t("No, I still need help"))</button>"#
@@ -272,11 +274,11 @@ struct CustomerCasePage: Component {
             """
     }
 
-    private var mayRate: Bool { record.actions.contains("submit-survey") }
+    private var mayRate: Bool { record.allows(.submitSurvey) }
 
     /// The question for a rating, the thanks for one, or the reason why none can be given.
     private var rating: HTML? {
-        let typed = values(of: "submit-survey")
+        let typed = values(of: ActionName.submitSurvey.slug)
         if mayRate, record.survey == nil || !typed.isValid { return ratingForm(typed) }
         let problem = Frame.alert(typed.errors[""] ?? "")
         if let survey = record.survey {
@@ -311,7 +313,7 @@ struct CustomerCasePage: Component {
         var comment = typed.field("text", t("Anything to add? (optional)"), .paragraphs)
         comment.id = "rating-comment"
         return form(
-            "submit-survey",
+            ActionName.submitSurvey.slug,
             #"class="composer ask-you" id="rating" data-live data-case="\#(record.id)""#,
             """
             \(Frame.alert(typed.errors[""] ?? ""))<fieldset class="field rate">\
@@ -324,14 +326,14 @@ struct CustomerCasePage: Component {
     /// The button that closes a live case, after a question, or that closes a resolved case and
     /// removes it from the customer's list.
     private var ending: HTML? {
-        if record.actions.contains("withdraw") {
+        if record.allows(.withdraw) {
             return form(
                 "withdraw",
                 "",
                 #"<button class="bare">\#(t("Close and hide this case"))</button>"#
             )
         }
-        guard record.actions.contains("close") else { return nil }
+        guard record.allows(.close) else { return nil }
         let question: HTML = """
             <p>\(t("We will stop working on it. A closed case can't be opened again."))</p>\
             <button class="primary">\(t("Yes, close it"))</button>

@@ -1,4 +1,5 @@
 import CaseClient
+import CaseModel
 import Foundation
 import Hummingbird
 import Translations
@@ -131,7 +132,9 @@ extension DeskRoutes {
                 let receipt = try await client.cases.execute(action, on: caseID, options: options)
                 // Only a merged case takes a comment and stays closed. The receipt names the case
                 // that goes on if the customer may read it.
-                if name == "comment", receipt.status == .closed || receipt.status == .archived {
+                if name == ActionName.comment.slug,
+                    receipt.status == .closed || receipt.status == .archived
+                {
                     return .redirect(to: "/my/\(caseID)?sent")
                 }
                 // The customer can no longer see a withdrawn case, so return to their list.
@@ -146,7 +149,7 @@ extension DeskRoutes {
         }
         var page = try await casePage(session, caseID)
         page.refused = (name, form)
-        page.hasTargetEnded = name == "comment" && status == .conflict
+        page.hasTargetEnded = name == ActionName.comment.slug && status == .conflict
         return html(page.html, status: status)
     }
 
@@ -155,7 +158,7 @@ extension DeskRoutes {
         let (t, text, files) = (form.t, form["text"], form.values.files)
         switch name {
         // A reply reopens the case too, and it can carry the files.
-        case "comment",
+        case ActionName.comment.slug,
             "reject-solution" where !files.isEmpty:
             return .comment(form.required("text")).attaching(files)
         case "reject-solution": return .rejectSolution(reason: text)
@@ -164,7 +167,7 @@ extension DeskRoutes {
                 form.reject("text", t("Attachments need a reply. Press Send, or remove them."))
             }
             return .acceptSolution(saying: text)
-        case "submit-survey":
+        case ActionName.submitSurvey.slug:
             let rating = UInt8(form["rating"]) ?? 0
             if !(1...5).contains(rating) {
                 form.reject("rating", t("Choose a rating."))

@@ -28,13 +28,20 @@ extension DeskRoutes {
         }
         form(router, "relieve/:agent") { session, _, context, form in
             let agent = try context.parameters.require("agent").removingPercentEncoding ?? ""
+            var hasLeftSome = false
             do throws(CaseClientError) {
-                try await client.cases.relieve(
-                    agent,
-                    to: form["agent"].isEmpty ? nil : form["agent"],
-                    reason: form["reason"],
-                    options: CaseCallOptions(token: session.token)
-                ) { _ in }
+                var token = ""
+                repeat {
+                    let page = try await client.cases.reassignAll(
+                        of: agent,
+                        to: form["agent"],
+                        reason: form["reason"],
+                        pageToken: token,
+                        options: CaseCallOptions(token: session.token)
+                    )
+                    hasLeftSome = hasLeftSome || page.results.contains { $0.outcome != .done }
+                    token = page.nextPageToken
+                } while !token.isEmpty
             } catch {
                 guard Self.isForms(error), session.me.role == .supervisor else { throw error }
                 let rejection = DeskPage.RejectedForm(
@@ -44,7 +51,8 @@ extension DeskRoutes {
                 )
                 return try await list(.owner(agent), after: rejection, session)
             }
-            return .redirect(to: "/board")
+            // The agent's list shows the cases that were not moved, above the same form.
+            return .redirect(to: hasLeftSome ? DeskView.owner(agent).path : "/board")
         }
     }
 

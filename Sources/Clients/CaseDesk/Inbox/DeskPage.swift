@@ -38,9 +38,7 @@ struct DeskPage {
                     reply: reply
                 ).html
             } ?? empty
-        let result =
-            MacroRefusals(t, done: done, content: content)?.html
-            ?? StepResult(t: t, content: content, client: client, done: done).html
+        let result = StepResult(t: t, content: content, client: client, done: done).html
         let desk: HTML =
             #"<div class="desk">\#(result)\#(content.isOnlyCase ? nil : list.html)\#(pane)</div>"#
         var withSidebar = session

@@ -203,11 +203,11 @@ struct LiveUpdates: Sendable {
         let (me, t) = (session.me, session.t)
         var found: [String: String] = [:]
         for event in events where event.actor != me.name && !event.gone {
-            if event.action == "note",
+            if event.actionName == .note,
                 rows.record(event.caseIDText)?.mention(of: me.name)?.atMs == event.atMs
             {
                 found[event.caseIDText] = t("You were mentioned")
-            } else if event.action == "submit-survey" {
+            } else if event.actionName == .submitSurvey {
                 let record = rows.record(event.caseIDText)
                 guard record?.owner == me.name, record?.survey?.isBad == true else { continue }
                 found[event.caseIDText] = t("Bad rating")

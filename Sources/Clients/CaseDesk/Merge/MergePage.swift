@@ -81,7 +81,7 @@ struct MergePage {
             Self.reach(of: newer) > Self.reach(of: older) ? [newer, older] : [older, newer]
         let choices = preferred.filter(mayGoOn)
         let kept = choices.first { $0.id == CaseID(values["keep"]) } ?? choices[0]
-        let mayMerge = pair.allSatisfy { $0.record.actions.contains("merge") }
+        let mayMerge = pair.allSatisfy { $0.record.allows(.merge) }
         let obstacle =
             pair.allSatisfy(\.record.takesMerge)
             ? t("You don't have permission to do that.") : t("A closed case can't be merged.")

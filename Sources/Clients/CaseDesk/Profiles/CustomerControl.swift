@@ -11,7 +11,7 @@ struct CustomerControl {
     private var record: Case { facts.opened.record }
 
     var html: HTML? {
-        guard record.actions.contains("update") else { return nil }
+        guard record.allows(.update) else { return nil }
         let requester = record.requester
         let shown = [
             "address": requester.address, "name": requester.name, "phone": requester.phone,

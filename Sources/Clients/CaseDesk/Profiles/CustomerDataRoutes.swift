@@ -1,4 +1,5 @@
 import CaseClient
+import CaseJSON
 import Hummingbird
 import NIOCore
 import WebPages
@@ -38,8 +39,9 @@ extension DeskRoutes {
     /// looks whole.
     private func export(_ name: String, _ session: Session) async throws -> Response {
         // A refusal must come before the response begins, so that it can be a page.
-        let customer = try await whole(name, session).customer
-        let file = DeskView.encoded("\(session.t.name(of: customer)).json")
+        let options = CaseCallOptions(token: session.token)
+        let first = try await client.customers.export(name, options: options)
+        let file = DeskView.encoded("\(session.t.name(of: first.customer)).json")
         return Response(
             status: .ok,
             headers: [
@@ -47,11 +49,17 @@ extension DeskRoutes {
                 .contentDisposition: "attachment; filename*=UTF-8''\(file)",
             ],
             body: ResponseBody { [client] writer in
-                try await client.customers.export(
-                    customer.id,
-                    options: CaseCallOptions(token: session.token),
-                    write: { try await writer.write(ByteBuffer(bytes: $0)) }
-                )
+                var (document, page) = (ExportFile(), first)
+                while true {
+                    let bytes = document.add(page)
+                    if !bytes.isEmpty { try await writer.write(ByteBuffer(bytes: bytes)) }
+                    if page.nextPageToken.isEmpty { break }
+                    page = try await client.customers.export(
+                        first.customer.id,
+                        pageToken: page.nextPageToken,
+                        options: options
+                    )
+                }
                 try await writer.finish(nil)
             }
         )

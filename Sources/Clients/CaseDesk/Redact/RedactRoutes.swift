@@ -126,7 +126,7 @@ extension DeskRoutes {
     ) async throws -> RedactPage {
         let options = CaseCallOptions(token: session.token)
         let record = try await client.cases.get(id, options: options)
-        guard record.actions.contains("redact") else { throw HTTPError(.forbidden) }
+        guard record.allows(.redact) else { throw HTTPError(.forbidden) }
         let history = try await client.cases.history(
             id,
             after: UInt64(form["after"]) ?? 0,

@@ -69,13 +69,23 @@ struct BulkChoice: ParsableArguments {
 
     /// Returns the action, and whether it writes to customers.
     /// Refuses a reply with an unknown placeholder, unless `isSure`.
-    func action(_ session: Session, isSure: Bool) async throws -> (BulkAction, isReply: Bool) {
-        if let note { return (.note(try Texts.read(note)), false) }
-        if let assign { return (assign == "me" ? .assignToMe : .assign(to: assign), false) }
-        if let close { return (.close(notes: try Texts.read(close)), false) }
-        if spam || delete || restore {
-            return (spam ? .markSpam : delete ? .delete : .restore, false)
+    func action(
+        _ session: Session,
+        isSure: Bool
+    ) async throws -> (BulkRequest.Action, isReply: Bool) {
+        if let note {
+            let text = try Texts.read(note)
+            return (.note(.with { $0.text = text }), false)
         }
+        if assign == "me" { return (.assignToMe(EmptyAction()), false) }
+        if let assign { return (.update(.with { $0.assignee = assign }), false) }
+        if let close {
+            let notes = try Texts.read(close)
+            return (.close(.with { $0.notes = notes }), false)
+        }
+        if spam { return (.markSpam(EmptyAction()), false) }
+        if delete { return (.delete(ReasonAction()), false) }
+        if restore { return (.restore(EmptyAction()), false) }
         var macro = SavedReply()
         if let reply {
             macro.text = try Texts.read(reply)
@@ -101,24 +111,24 @@ struct BulkChoice: ParsableArguments {
                 ]
             )
         }
-        var steps = macro.steps
-        steps.addTags += addTag
-        steps.removeTags += removeTag
-        steps.priority = priority ?? steps.priority
-        steps.queue = queue ?? steps.queue
-        if resolve { steps.status = .resolved }
-        return (.macro(text: macro.text, steps: steps, keepOpen: keepOpen), !macro.text.isEmpty)
+        var action = MacroAction()
+        if let savedReply { action.name = savedReply } else { action.text = macro.text }
+        (action.addTags, action.removeTags) = (addTag, removeTag)
+        (action.priority, action.queue) = (priority, queue ?? "")
+        if resolve { action.status = .resolved }
+        return (.macro(action), !macro.text.isEmpty)
     }
 }
 
-extension BulkTarget {
+extension BulkCase {
     private struct Listed: Decodable {
         let id: String
         let version: UInt64?
     }
 
     /// Reads `ID`, `ID@VERSION`, or a line of `case list -o json`. A number may stand for `ID`.
-    init(line: String, _ session: Session) async throws {
+    init(line: String) throws {
+        self.init()
         let bad = Failure(
             .badInput,
             "'\(line.prefix(40))' is not a case id, ID@VERSION or a case's JSON"
@@ -128,7 +138,7 @@ extension BulkTarget {
             do { listed = try JSONDecoder().decode(Listed.self, from: Data(line.utf8)) } catch {
                 throw bad
             }
-            self.init(try CaseID(checking: listed.id), version: listed.version)
+            (id, version) = (try CaseID(checking: listed.id).description, listed.version)
             return
         }
         let parts = line.utf8.split(
@@ -137,9 +147,8 @@ extension BulkTarget {
             omittingEmptySubsequences: false
         )
         .map { String(decoding: $0, as: UTF8.self) }
-        let version = parts.count == 2 ? UInt64(parts[1]) : nil
+        version = parts.count == 2 ? UInt64(parts[1]) : nil
         guard parts.count == 1 || version != nil else { throw bad }
-        let id = try await session.caseID(parts[0])
-        self.init(id, version: version)
+        id = try CaseNumber(parts[0]) != nil ? parts[0] : CaseID(checking: parts[0]).description
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import CaseJSON
 
 struct BulkCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -25,7 +26,9 @@ struct BulkCommand: AsyncParsableCommand {
             """
     )
 
-    /// Fits the JSON of the most cases that one bulk action takes.
+    /// The number of cases in one call. The progress is shown after each.
+    private static let batchCases = 50
+    /// Fits the JSON of 10,000 cases.
     private static let inputBytesMax = 64 << 20
 
     @Argument(help: .init("The cases, or - for standard input.", valueName: "case"))
@@ -49,10 +52,11 @@ struct BulkCommand: AsyncParsableCommand {
     func run() async throws {
         try await Session.run(global, waitsForNodes: true) { session in
             let words = try cases == ["-"] ? Self.standardInput() : cases
-            var targets: [BulkTarget] = []
-            for line in words { targets.append(try await BulkTarget(line: line, session)) }
+            var named: Set<String> = []
+            let targets = try words.map { try BulkCase(line: $0) }
+                .filter { named.insert($0.id).inserted }
             let (action, isReply) = try await choice.action(session, isSure: yes)
-            let total = Set(targets.map(\.id)).count
+            let total = targets.count
             if isReply, total > 1, !yes {
                 try Terminal.confirm("Send this reply to the customers of \(total) cases?")
             }
@@ -62,18 +66,24 @@ struct BulkCommand: AsyncParsableCommand {
             var meter = ProgressMeter(isShown: Terminal.isWatched)
             var (done, failed) = (0, 0)
             var line: String { "\(done) of \(total) done, \(failed) failed" }
-            let outcomes = try await session.client.cases.bulk(action, on: targets, key: key) {
-                if $0.isDone { done += 1 } else { failed += 1 }
+            var request = BulkRequest()
+            (request.idempotencyKey, request.keepOpen) = (key, choice.keepOpen)
+            request.action = action
+            var failures: [BulkCaseResult] = []
+            for start in stride(from: 0, to: total, by: Self.batchCases) {
+                request.cases = Array(targets.dropFirst(start).prefix(Self.batchCases))
+                for result in try await session.client.cases.bulk(request) {
+                    try session.show(result.json, "")
+                    if result.outcome == .done { done += 1 } else { failures.append(result) }
+                }
+                failed = failures.count
                 meter.show(line)
             }
             meter.end(line)
-            for outcome in outcomes {
-                try session.show(outcome.json, "")
-                if !outcome.isDone { Terminal.note("\(outcome.target.id): \(outcome.reason)") }
-            }
+            for result in failures { Terminal.note("\(result.id): \(result.reason)") }
             if session.format == .table { try Terminal.write(line + "\n") }
             guard failed > 0 else { return }
-            let isOpen = outcomes.contains { $0.error?.refused == false }
+            let isOpen = failures.contains { $0.outcome != .refused }
             throw Failure(
                 .someFailed,
                 "\(failed) of \(total) cases failed",
@@ -92,31 +102,11 @@ struct BulkCommand: AsyncParsableCommand {
     }
 }
 
-extension BulkOutcome {
+extension BulkCaseResult {
     fileprivate var reason: String {
-        if error?.kind == .staleVersion {
-            return
-                "a message came after version \(target.version ?? 0): read it first (stale-version)"
-        }
-        // The error's own description would name the key of one command, which --key does not take.
-        let own = error.map { error in
-            var error = error
-            error.idempotencyKey = nil
-            return "\(error)"
-        }
-        return own ?? refusedSteps.map { "\($0.error)" }.joined(separator: "; ")
-    }
-
-    fileprivate var json: JSONValue {
-        let outcome =
-            if let error {
-                error.outcomeUnknown ? "unknown" : error.refused ? "refused" : "failed"
-            } else {
-                isDone ? "done" : "partly-done"
-            }
-        let kind = (error ?? refusedSteps.first?.error)?.kindName
-        return [
-            "id": target.id, "outcome": outcome, "kind": kind, "reason": JSONValue.optional(reason),
-        ]
+        guard let error else { return "" }
+        let isUnread = error.kind == ErrorKind.staleVersion.rawValue
+        let text = isUnread ? "a message came after your version: read it first" : error.message
+        return "\(text) (\(error.kind))" + (outcome == .unknown ? "; it may have been done" : "")
     }
 }

@@ -25,8 +25,8 @@ struct CaseCommand: AsyncParsableCommand {
             )
         ] + verbs + [
             CommandGroup(
-                name: "Macros and bulk actions",
-                subcommands: [MacroVerb.self, BulkCommand.self]
+                name: "Many cases",
+                subcommands: [BulkCommand.self]
             )
         ]
     )

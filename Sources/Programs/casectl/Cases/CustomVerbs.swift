@@ -306,11 +306,28 @@ struct UpdateVerb: CaseVerb {
     )
     var externalID: String?
 
+    @Option(help: .init("Add this tag. Repeatable; staff only.", valueName: "tag"))
+    var addTag: [String] = []
+
+    @Option(help: .init("Remove this tag. Repeatable; staff only.", valueName: "tag"))
+    var removeTag: [String] = []
+
+    @Option(help: .init("Transfer the case to this queue; staff only.", valueName: "name"))
+    var queue: String?
+
+    @Option(
+        help: .init("Assign it to this agent, to \"me\", or to \"\" for none.", valueName: "agent")
+    )
+    var assignee: String?
+
     @OptionGroup var target: VerbOptions
 
     func validate() throws {
-        let texts = [title, requesterName, requesterAddress, requesterPhone, externalID]
-        guard texts.contains(where: { $0 != nil }) || priority != nil || !field.isEmpty
+        let texts = [
+            title, requesterName, requesterAddress, requesterPhone, externalID, queue, assignee,
+        ]
+        let lists = field + addTag + removeTag
+        guard texts.contains(where: { $0 != nil }) || priority != nil || !lists.isEmpty
         else { throw ValidationError("say what to change: --title, --priority, --field …") }
     }
 
@@ -321,6 +338,8 @@ struct UpdateVerb: CaseVerb {
         update.requesterAddress = requesterAddress
         update.requesterPhone = requesterPhone
         update.priority = priority
+        (update.addTags, update.removeTags) = (addTag, removeTag)
+        (update.queue, update.assignee) = (queue ?? "", assignee)
         update.fields = try field.map { try NamedValues.read($0, option: "--field") }
         update.externalID = externalID
         return .update(update)

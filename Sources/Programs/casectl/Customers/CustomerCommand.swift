@@ -1,5 +1,6 @@
 import ArgumentParser
 import CaseClient
+import CaseJSON
 
 /// Commands on customers and their profiles.
 struct CustomerCommand: AsyncParsableCommand {
@@ -139,11 +140,16 @@ struct CustomerCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             var meter = ProgressMeter(isShown: Terminal.isWatched)
-            try await session.client.customers.export(
-                target.customer,
-                progress: { meter.show("\($0) of \($1) cases") },
-                write: { try Terminal.write($0) }
-            )
+            var (document, token) = (ExportFile(), "")
+            repeat {
+                let page = try await session.client.customers.export(
+                    target.customer,
+                    pageToken: token
+                )
+                try Terminal.write(document.add(page))
+                meter.show("\(document.caseCount) of \(page.caseCount) cases")
+                token = page.nextPageToken
+            } while !token.isEmpty
             meter.end("exported")
         }
     }

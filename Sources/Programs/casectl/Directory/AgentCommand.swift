@@ -29,7 +29,7 @@ struct AgentCommand: AsyncParsableCommand {
             abstract: "Return all of an agent's cases to their queues, or to a colleague.",
             discussion: """
                 For supervisors, when an agent is ill or had to leave. The agent is set to away first, \
-                and gets no new cases. Cases that change meanwhile are skipped: run it again. JSON: one receipt a line.
+                and gets no new cases. A case that changes meanwhile stays, and the exit status is then 2: run it again. JSON: one receipt a line.
                 """
         )
 
@@ -51,17 +51,29 @@ struct AgentCommand: AsyncParsableCommand {
 
         func run(_ session: Session) async throws {
             let reason = try text.read()
-            var receipts: [Receipt] = []
-            var failure: CaseClientError?
-            do throws(CaseClientError) {
-                try await session.client.cases.relieve(name, to: to, reason: reason) {
-                    receipts.append($0)
+            var (token, left) = ("", 0)
+            repeat {
+                let page = try await session.client.cases.reassignAll(
+                    of: name,
+                    to: to ?? "",
+                    reason: reason,
+                    pageToken: token
+                )
+                for result in page.results {
+                    if let receipt = result.receipt { try session.show(receipt) }
+                    guard let error = result.error else { continue }
+                    Terminal.note("\(result.id): \(error.message) (\(error.kind))")
+                    left += 1
                 }
-            } catch { failure = error }
-            // Print the successful case transfers before throwing, because a failure does not undo
-            // them.
-            for receipt in receipts { try session.show(receipt) }
-            if let failure { throw failure }
+                token = page.nextPageToken
+            } while !token.isEmpty
+            guard left == 0 else {
+                throw Failure(
+                    .someFailed,
+                    "cases that were not moved: \(left)",
+                    hints: ["run it again"]
+                )
+            }
         }
     }
 

@@ -44,9 +44,9 @@ export function showCards(now = shown) {
   if (!hasChat) ending.hidden = true;
   find("#last-chance").hidden = !lacksAddress;
   for (const [card, isShown] of [
-    [contact, address.required || lacksAddress && (wantsContact ?? asks)], [rating, may("submit-survey")],
+    [contact, address.required || lacksAddress && (wantsContact ?? asks)], [rating, may("submit_survey")],
     // A visitor who reads an article for minutes can still say that it helped, until a person replies.
-    [question, may("reject-solution") && !isWithAI], [helped, may("accept-solution") && hasOffer && !hasReply],
+    [question, may("reject_solution") && !isWithAI], [helped, may("accept_solution") && hasOffer && !hasReply],
   ]) {
     const hides = !isShown || answered.has(card);
     if (hides && card.contains(document.activeElement)) box.focus();

@@ -27,6 +27,7 @@ extension ServiceContext {
         CasesMethods.desk.path, DirectoryMethods.signIn.path, CustomersMethods.get.path,
         CustomersMethods.find.path, AssistantMethods.suggest.path, AssistantMethods.evaluate.path,
         DirectoryMethods.signOut.path, CustomersMethods.list.path,
+        CasesMethods.reassignAll.path, CustomersMethods.export.path,
     ]
 
     /// Admission control for all client calls. Authenticates the caller and checks the rate limit

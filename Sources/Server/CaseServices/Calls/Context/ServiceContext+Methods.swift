@@ -65,6 +65,28 @@ extension ServiceContext {
         }
     }
 
+    /// Like `serve`, for a handler that runs other methods' handlers with `MessageReply.part`.
+    func serveInParts<Request, Response>(
+        _ router: inout RPCRouter,
+        _ method: ProtocolMethod<Request, Response>,
+        _ handler:
+            @escaping @Sendable (Request, Actor, MessageReply<Response>) async throws -> Response
+    ) {
+        router.unary(method) { [self] (request: Request, reply: MessageReply<Response>) in
+            let task = Task { [self] in
+                do {
+                    let actor = try await authenticated(reply.context, asAdmin: false)
+                    reply.complete(try await handler(request, actor, reply))
+                } catch let error as WireError {
+                    reply.fail(RPCStatus(error))
+                } catch {
+                    reply.fail(RPCStatus(outcomeOf: error))
+                }
+            }
+            reply.context.onCancel { task.cancel() }
+        }
+    }
+
     /// Registers a method that runs `handler` in a task, and leaves authentication to it.
     func serveAnybody<Request, Response>(
         _ router: inout RPCRouter,

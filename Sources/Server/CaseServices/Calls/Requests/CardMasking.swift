@@ -59,6 +59,9 @@ extension ServiceContext {
         case (.proposeSolution(var solution)?, .proposeSolution(let given)?):
             if actor.role.isStaff { solution.message = given.message }
             result.action = .proposeSolution(solution)
+        case (.macro(var macro)?, .macro(let given)?):
+            (macro.name, macro.text) = (given.name, given.text)
+            result.action = .macro(macro)
         case (.update(var update)?, _):
             update.fields = masked(fields: update.fields)
             result.action = .update(update)

@@ -203,6 +203,8 @@ extension WireError {
                 Code.failedPrecondition, .noWay, action.label,
                 "nobody would read it: add the customer's mail address, or call them"
             )
+        case .unchanged:
+            (Code.failedPrecondition, .alreadyDone, "", "the case needs no change")
         case .overtaken:
             (Code.unavailable, .overloaded, "", "the case keeps changing: try again")
         case .staleEpoch:

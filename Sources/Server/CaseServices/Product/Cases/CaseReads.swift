@@ -86,8 +86,11 @@ extension GetCase: CaseRead {
 
     private func answer(about record: CaseRecord) -> Case {
         var answer = Case(record, forStaff: caller.role != .requester)
-        answer.actions = CaseMachine.actions(openTo: caller, on: record)
-            .filter { !Self.otherCalls.contains($0) }.map(\.label)
+        let open = CaseMachine.actions(openTo: caller, on: record)
+        answer.actions = open.filter { ExecuteRequest.actionNames.contains($0) }.map(\.label)
+        // These two actions of `Execute` stand for others.
+        if open.contains(.proposeSolution) { answer.actions.append("no_reply_needed") }
+        if open.contains(.addTag) { answer.actions.append("macro") }
         answer.chat?.hasAddress = record.mailAddress != nil
         guard caller.role != .requester else { return answer }
         answer.answersTo = record.mailAddress ?? ""
@@ -127,11 +130,6 @@ extension GetCase: CaseRead {
 }
 
 extension GetCase {
-    /// The actions that `Execute` does not take, because they are steps of other calls.
-    fileprivate static let otherCalls: Set<ActionName> = [
-        .receiveMerge, .unlinkMerge, .signIn, .endChat, .attachInteraction,
-    ]
-
     static func otherCases(in answer: Case) -> [CaseID] { answer.links.map(\.caseID) }
 
     static func add(numbers: [CaseID: CaseNumber], to answer: inout Case) {

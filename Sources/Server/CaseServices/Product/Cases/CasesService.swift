@@ -117,15 +117,12 @@ struct CasesService: Sendable {
     }
 
     @Sendable
-    private func execute(_ request: ExecuteRequest, _ reply: MessageReply<Receipt>) {
+    func execute(_ request: ExecuteRequest, _ reply: MessageReply<Receipt>) {
         context.answering(reply) { actor throws(WireError) in
             let (id, shard) = try locate(request.caseIDText)
             try context.follow(shard, reply.context)
             let request = try context.masked(request, by: actor)
-            let action: CaseAction
-            do throws(RequestError) {
-                action = try request.caseAction(directory: context.directory)
-            } catch { throw WireError(error) }
+            let (action, changes) = try context.parse(request, by: actor)
             let digested = request.withoutRedactedWords
             let scope = try context.scope(actor, CasesMethods.execute.path, digested, on: id)
             var command = context.command(
@@ -135,6 +132,7 @@ struct CasesService: Sendable {
                 expectedVersion: request.expectedVersion,
                 keepsOpen: request.keepOpen
             )
+            (command.changes, command.seenVersion) = (changes, request.seenVersion)
             if case .redact(let redact)? = request.action, !redact.words.isEmpty {
                 return RedactionService(cases: self).redact(redact.words, command, scope, reply)
             }
@@ -169,10 +167,26 @@ struct CasesService: Sendable {
             command.files = try context.files(request.files, of: actor, in: shard)
             try action.requireImages(among: command.files, by: actor)
             if actor.isVisitor { try context.admitVisitors(&command) }
+            if command.hasPlaceholders { return finish(macro: command, scope, shard, reply) }
             guard actor.isVisitor, action.name == .comment else {
                 return finish(command, scope, shard, reply)
             }
             finish(line: command, of: id, scope, shard, reply)
+        }
+    }
+
+    /// Fills in a macro's placeholders. The key's digest is that of the request, so a retry gets its
+    /// result even if the customer has another name by then.
+    private func finish(
+        macro command: CaseCommand,
+        _ scope: IdempotencyScope,
+        _ shard: GroupRoute<ShardMachine>,
+        _ reply: MessageReply<Receipt>
+    ) {
+        Task {
+            do {
+                finish(try await context.fillingPlaceholders(of: command), scope, shard, reply)
+            } catch { reply.fail(RPCStatus(error as? WireError ?? .cancelled)) }
         }
     }
 

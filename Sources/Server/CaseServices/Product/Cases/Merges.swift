@@ -84,6 +84,7 @@ extension ServiceContext {
             let record = try await caseRecord(id), !record.mergeSources.isEmpty,
             CaseMachine.actions(openTo: actor, on: record).contains(removal.action.name),
             removal.expectedVersion ?? record.version == record.version,
+            removal.seenVersion ?? record.version >= record.messageVersion,
             case .unknown = try await query(ReadKey(scope), of: home)
         else { return }
         let last = try await mergeTargets(of: record).last ?? record

@@ -24,8 +24,12 @@ struct Assignments: Sendable {
         _ command: CaseCommand,
         scope: IdempotencyScope,
         to shard: GroupRoute<ShardMachine>,
-        reply: @escaping @Sendable (Result<CaseReceipt, WireError>) -> Void
+        reply answer: @escaping @Sendable (Result<CaseReceipt, WireError>) -> Void
     ) {
+        var reply = answer
+        if command.isCompound {
+            reply = { result in answer(result.mapError { $0.namingPart(of: command) }) }
+        }
         guard command.needsCapacity, let id = command.target,
             context.system.machine.state.agentFacts(command.candidate) != nil
         else { return context.proposeCase(command, scope: scope, to: shard, reply: reply) }
