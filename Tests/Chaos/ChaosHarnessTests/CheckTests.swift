@@ -53,7 +53,7 @@ import Testing
     }
 
     @Test func timersActOnceAndNeverEarly() {
-        let close = "close-by-timer"
+        let close = "close_by_timer"
         #expect(timers([(close, 13_000), ("archive", 15_000)], seenClosed: 3_100_000).isEmpty)
         #expect(timers([(close, 12_999), ("archive", 15_000)]).count == 1)
         #expect(timers([(close, 13_000), (close, 14_000), ("archive", 15_000)]).count == 1)

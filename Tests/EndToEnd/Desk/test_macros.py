@@ -1,4 +1,4 @@
-"""A macro's steps run once with its reply, and a refused one is named."""
+"""A macro's steps run once with its reply, or none does."""
 
 
 from playwright.sync_api import expect
@@ -34,7 +34,7 @@ def test_a_macros_steps_stay_with_its_draft(floor, pictures):
     assert (shown["status"], shown["tags"], shown["priority"]) == ("resolved", ["refund"], "high")
     assert floor.said(case) == ["It is on its way, Kim."]
 
-    # A macro without a text comes from the palette. A resolved case takes its tag, but no transfer.
+    # A macro without a text comes from the palette. A resolved case takes no transfer, and so no tag either.
     page.goto(f"{node.address}/desk/mine/{case}")
     eva.see("Money back", "#title")
     expect(steps).to_have_count(0)
@@ -42,7 +42,8 @@ def test_a_macros_steps_stay_with_its_draft(floor, pictures):
     page.keyboard.type("To billing macro")
     page.keyboard.press("Enter")
     expect(steps).to_have_text(["Add tag moved", "Transfer to Billing"])
-    eva.send()
-    eva.see("Money back: “Transfer to Billing” was not done. That is not possible in the case's current status.", "#strips")
+    eva.press("Send")
+    eva.see("Nothing was sent, because “Transfer to billing” was refused. That is not possible in the case's current status.", "body")
     pictures(eva, "macro-refused")
-    assert node.ctl("case", "show", case, token=floor.tokens["sam"])[0]["tags"] == ["moved", "refund"]
+    expect(steps).to_have_text(["Add tag moved", "Transfer to Billing"])
+    assert node.ctl("case", "show", case, token=floor.tokens["sam"])[0]["tags"] == ["refund"]

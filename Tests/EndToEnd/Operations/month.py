@@ -292,7 +292,7 @@ class Story:
             "note": (None, {"note": {"text": "The door again."}}), "ask": (None, {"request_info": {"text": "Which one?"}}),
             "park": (None, {"park": {}}), "resume": (None, {"resume": {}}), "escalate": (None, {"escalate": {"target": {"team": "accounts"}}}),
             "resolve": (None, {"propose_solution": {"message": "" if self.case.requester.phone else "It works now."}}), "reopen": (None, {"reopen": {}}),
-            "close": (None, {"close": {"text": "Nothing to do."}}), "spam": (None, {"mark_spam": {}}),
+            "close": (None, {"close": {"notes": "Nothing to do."}}), "spam": (None, {"mark_spam": {}}),
             "delete": ("sam", {"delete": {}}), "restore": ("sam", {"restore": {}}),
             "agree": (self.customer, {"accept_solution": {}}), "reject": (self.customer, {"reject_solution": {"reason": "Still broken."}}),
             "give_up": (self.customer, {"close": {}}),

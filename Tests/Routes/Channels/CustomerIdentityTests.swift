@@ -89,15 +89,11 @@ import Testing
                 Set(export["cases"].items.map { $0["case"]["id"].text }),
                 is: [first, second, call]
             )
-            let entries = try require(
+            let exported = try require(
                 export["cases"].items.first { $0["case"]["id"].text == first }
-            )["entries"]
-            check(entries[0]["staff_only"], is: true)
-            check(
-                entries.items.flatMap { $0["attachments"].texts("base64") } == [
-                    photo.base64EncodedString()
-                ]
             )
+            check(exported["entries"][0]["staff_only"], is: true)
+            check(exported["attachments"].texts("content") == [photo.base64EncodedString()])
 
             try await until("her words in Bo's case are indexed") {
                 try await !centre.ctl("search smoke").items.isEmpty

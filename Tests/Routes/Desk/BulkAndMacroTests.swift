@@ -59,6 +59,22 @@ import Testing
         }
     }
 
+    @Test func theComposerSendsNothingIfAStepIsRefused() async throws {
+        try await withOffice { office, node in
+            try await node.ctl("queue add billing --team support")
+            let eva = try await node.signIn("eva")
+            let id = try await office.open("Money back")
+            try await node.ctl("case resolve \(id) Fixed", as: office.eva)
+            try await eva.post(
+                "/cases/\(id)/reply",
+                ["key": "k", "text": "Moved.", "steps": "add-tag=moved=a queue=billing=b "]
+            )
+            eva.see("Nothing was sent, because “Transfer to billing” was refused.", in: "body")
+            check(try await office.said(id), is: ["Fixed"])
+            check(try await office.shown(id)["tags"], is: [])
+        }
+    }
+
     @Test func aMacroWorksFromEachStatusAndARetryRepeatsNothing() async throws {
         try await withNode { node in
             let eva = try await node.add("eva", .supervisor)
@@ -88,7 +104,7 @@ import Testing
             try await node.ctl(
                 "case macro \(id) Move --key late",
                 as: eva,
-                refuses: "queue billing was refused"
+                refuses: "not possible in status resolved"
             )
 
             // The case is in another status by now, which must not send a retry down another path.
@@ -102,7 +118,7 @@ import Testing
             check(try await node.ctl("case history \(id)", as: eva), is: history)
             check(
                 history.having("kind", "comment").texts("text"),
-                is: [ask, ask, move, ask, "Fixed.", "Fixed.", move]
+                is: [ask, ask, move, ask, "Fixed.", "Fixed."]
             )
         }
     }

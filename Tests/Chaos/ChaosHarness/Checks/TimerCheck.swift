@@ -24,7 +24,7 @@ struct TimerHistory: Sendable {
     static let aheadMillisecondsMax: Int64 = 1_000
 
     func violations(of id: String, moves: [Move]) -> [Violation] {
-        let closes = moves.filter { $0.action == "close-by-timer" }
+        let closes = moves.filter { $0.action == "close_by_timer" }
         let archives = moves.filter { $0.action == "archive" }
         var messages: [String] = []
         if closes.isEmpty { messages.append("it was never closed by the timer") }
@@ -46,7 +46,7 @@ struct TimerHistory: Sendable {
             }
         }
         if moves.contains(where: {
-            $0.isSystem && !["close-by-timer", "archive"].contains($0.action)
+            $0.isSystem && !["close_by_timer", "archive"].contains($0.action)
         }) {
             messages.append("the coordinator did what nobody planned")
         }

@@ -21,6 +21,6 @@ enum TimerSteps {
     }
 
     private static let moves: [String: (CaseInput, CaseStatus)] = [
-        "close-by-timer": (.closeByTimer, .closed), "archive": (.archive, .archived),
+        "close_by_timer": (.closeByTimer, .closed), "archive": (.archive, .archived),
     ]
 }

@@ -107,7 +107,7 @@ final class TimerLoad: Workload {
             let moves = entries.filter { !$0.action.isEmpty }.map {
                 TimerHistory.Move(action: $0.action, at: $0.atMs, isSystem: $0.role == .system)
             }
-            stage.journal.count(.closedByTimer, moves.count { $0.action == "close-by-timer" })
+            stage.journal.count(.closedByTimer, moves.count { $0.action == "close_by_timer" })
             stage.journal.count(.archived, moves.count { $0.action == "archive" })
             violations += history.violations(of: id, moves: moves)
         }

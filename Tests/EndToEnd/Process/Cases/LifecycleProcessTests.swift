@@ -77,7 +77,7 @@ struct LifecycleProcessTests {
         let resolved = try await script.act(anna, solution, on: id, to: .resolved)
         try await cast.admin.cluster.setSetting("reopen-window", to: "7d")
         let closed = try await events(of: id, until: .closed, by: sven).last
-        #expect(closed?.action == "close-by-timer" && closed?.version == resolved.version + 1)
+        #expect(closed?.action == "close_by_timer" && closed?.version == resolved.version + 1)
         let late = (closed?.atMs ?? 0) - resolved.atMs - 1_000
         // The cluster starts closing a case within a second of its due time. The rest is tolerance
         // for a busy machine.
@@ -92,7 +92,7 @@ struct LifecycleProcessTests {
             by: sven
         )
         #expect(all.map(\.version) == Array(1...UInt64(all.count)))
-        for action in ["close-by-timer", "archive"] {
+        for action in ["close_by_timer", "archive"] {
             #expect(all.count { $0.action == action } == 1, "\(action)")
         }
         print("lifecycle: closed \(late) ms after it was due")

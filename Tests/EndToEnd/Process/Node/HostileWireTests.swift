@@ -209,11 +209,11 @@ struct HostileWireTests {
                     scene.execute { $0.action = .comment(.with { $0.text = "c" }) }
                 ),
                 (
-                    cast.anna, "assign",
-                    scene.execute { $0.action = .assign(.with { $0.agent = "bert" }) }
+                    cast.anna, "reassign",
+                    scene.execute { $0.action = .reassign(.with { $0.agent = "bert" }) }
                 ),
                 (
-                    cast.anna, "accept-solution",
+                    cast.anna, "accept_solution",
                     scene.execute { $0.action = .acceptSolution(.init()) }
                 ),
             ] {

@@ -47,7 +47,7 @@ import Testing
             (.acceptSolution(.with { $0.text = "Thanks" }), .acceptSolution(words: "Thanks")),
             (.rejectSolution(.with { $0.reason = "r" }), .rejectSolution(reason: "r")),
             (.reopen(.with { $0.reason = "r" }), .reopen(reason: "r")),
-            (.close(.with { $0.text = "n" }), .close(notes: "n")),
+            (.close(.with { $0.notes = "n" }), .close(notes: "n")),
             (
                 .transferToQueue(.with { ($0.queue, $0.reason) = ("billing", "r") }),
                 .transferToQueue(TestDirectory.billing, reason: "r")
@@ -64,8 +64,8 @@ import Testing
             (.withdraw(.init()), .withdraw),
             (.markRead(.init()), .markRead),
             (.update(.with { $0.title = "t" }), .update(FieldUpdate(title: "t"))),
-            (.addTag(.with { $0.text = "t" }), .addTag("t")),
-            (.removeTag(.with { $0.text = "t" }), .removeTag("t")),
+            (.addTag(.with { $0.tag = "t" }), .addTag("t")),
+            (.removeTag(.with { $0.tag = "t" }), .removeTag("t")),
             (
                 .link(.with { ($0.kind, $0.caseIDText) = (.relatedTo, "\(Fixture.caseID)") }),
                 .link(CaseLinkRecord(kind: .relatedTo, other: Fixture.caseID))
@@ -122,7 +122,7 @@ import Testing
             (.reassign(.init()), "reassign.agent"),
             (.update(.with { $0.requesterAddress = "ann at home" }), "update.requester_address"),
             (.update(.with { $0.fields = [pair] }), "update.fields"),
-            (.addTag(.init()), "add_tag.text"),
+            (.addTag(.init()), "add_tag.tag"),
             (.link(.init()), "link.kind"), (.link(.with { $0.kind = .relatedTo }), "link.case_id"),
             (
                 .link(.with { ($0.kind, $0.caseIDText) = (.relatedTo, "0000000000001") }),

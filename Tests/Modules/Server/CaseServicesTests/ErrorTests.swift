@@ -14,7 +14,7 @@ import Testing
             (.notFound, Code.notFound, "not-found", "case_id"),
             (
                 .wrongStatus(action: .assignToMe, status: .closed), Code.failedPrecondition,
-                "wrong-status", "assign-to-me"
+                "wrong-status", "assign_to_me"
             ),
             (
                 .wrongRole(action: .delete, role: .aiAgent), Code.permissionDenied, "wrong-role",
@@ -40,7 +40,7 @@ import Testing
             (.notDue(dueAt: .zero), Code.failedPrecondition, "not-due", ""),
             (
                 .alreadyDone(action: .submitSurvey), Code.failedPrecondition, "already-done",
-                "submit-survey"
+                "submit_survey"
             ),
             (.keyReused, Code.alreadyExists, "key-reused", "idempotency_key"),
             (.ownerAtWork(id), Code.failedPrecondition, "owner-at-work", ""),

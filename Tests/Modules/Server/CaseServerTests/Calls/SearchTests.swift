@@ -50,7 +50,7 @@ import Testing
             let watch = try node.watch(WatchRequest.with { $0.caseIDText = id }, token: boss)
             var events = watch.messages.makeAsyncIterator()
             _ = try await events.next()
-            _ = try await node.execute(id, .close(.with { $0.text = "Done." }), token: boss)
+            _ = try await node.execute(id, .close(.with { $0.notes = "Done." }), token: boss)
             while let bytes = try await events.next() {
                 if try WatchEvent(decoding: bytes, from: .response).status == .archived { return }
             }

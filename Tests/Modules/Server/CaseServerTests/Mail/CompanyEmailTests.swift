@@ -127,9 +127,9 @@ extension MailTests {
             #expect(mail.text.contains("Visa ditt ärende") && !mail.text.contains("/case/"))
             let link = String(try #require(mail.text.firstMatch(of: /ccl_\S+/)).output)
             _ = try await scene.node.execute(id, .acceptSolution(.init()), token: link)
-            #expect(try await !scene.node.get(id, token: link).actions.contains("submit-survey"))
+            #expect(try await !scene.node.get(id, token: link).actions.contains("submit_survey"))
             try await scene.node.set("satisfaction-question", to: "on")
-            #expect(try await scene.node.get(id, token: link).actions.contains("submit-survey"))
+            #expect(try await scene.node.get(id, token: link).actions.contains("submit_survey"))
         }
     }
 

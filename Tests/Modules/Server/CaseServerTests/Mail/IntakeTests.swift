@@ -79,7 +79,7 @@ import Testing
         _ = try await node.execute(first.caseIDText, .assignToMe(.init()), token: supervisor)
         _ = try await node.execute(
             first.caseIDText,
-            .close(.with { $0.text = "done" }),
+            .close(.with { $0.notes = "done" }),
             token: supervisor
         )
         let late = mail("3@x", answering: "2@x", "dead again")
@@ -119,7 +119,7 @@ import Testing
 
     private func close(_ node: RunningNode, _ id: String, _ token: String) async throws {
         _ = try await node.execute(id, .assignToMe(.init()), token: token)
-        _ = try await node.execute(id, .close(.with { $0.text = "done" }), token: token)
+        _ = try await node.execute(id, .close(.with { $0.notes = "done" }), token: token)
     }
 
     /// The first reply to a closed case creates a follow-up case, and a second reply is added to

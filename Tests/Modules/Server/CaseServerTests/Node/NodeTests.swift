@@ -27,7 +27,7 @@ import Testing
         for number in 0..<16 {
             _ = try await node.execute(
                 id,
-                .addTag(.with { $0.text = "tag-\(number)" }),
+                .addTag(.with { $0.tag = "tag-\(number)" }),
                 token: supervisor
             )
             _ = try await node.execute(id, .comment(.with { $0.text = long }), token: requester)
@@ -150,7 +150,7 @@ import Testing
         var reader = stream.messages.makeAsyncIterator()
         _ = try await reader.next()
         let one = try await node.create("one", token: boss).caseIDText
-        let close = ExecuteRequest.Action.close(.with { $0.text = "done" })
+        let close = ExecuteRequest.Action.close(.with { $0.notes = "done" })
         _ = try await node.execute(one, close, token: boss)
         let two = try await node.create("two", token: boss).caseIDText
         var seen: [String] = []
@@ -274,7 +274,7 @@ import Testing
         let second = try await create()
         for id in [first, second] {
             _ = try await node.execute(id, .assignToMe(.init()), token: supervisor)
-            _ = try await node.execute(id, .close(.with { $0.text = "done" }), token: supervisor)
+            _ = try await node.execute(id, .close(.with { $0.notes = "done" }), token: supervisor)
         }
         try await remove()
         let gone = await refusal { try await create() }
