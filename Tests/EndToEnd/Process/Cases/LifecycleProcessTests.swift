@@ -115,7 +115,10 @@ struct LifecycleProcessTests {
         try await script.act(bert, .accept, on: second, to: .open)
         var update = UpdateAction()
         update.title = "the window, stuck"
-        update.fields = [.init("\(mark)-field", mark)]
+        try await cast.admin.directory.put(
+            CustomField.with { ($0.name, $0.kind) = ("risk", .text) }
+        )
+        update.fields = [.init("risk", mark)]
         try await script.act(bert, .update(update), on: second, to: .open)
         try await script.act(bert, .addTag("\(mark)-tag"), on: second, to: .open)
         try await script.act(bert, .addTag("\(mark)-gone"), on: second, to: .open)

@@ -85,9 +85,12 @@ extension CustomerService {
             let kept = try await context.query(ReadProfile(id: id), of: shard),
             let undoneAt = kept.history.last?.at
         else { return }
-        let freed = kept.history.filter { $0.at == undoneAt && $0.to.isEmpty }
+        let subjects = [ProfileEvent.Subject.identity, .merge].map(\.rawValue)
+        let freed = kept.history.filter {
+            $0.at == undoneAt && $0.to.isEmpty && subjects.contains($0.field)
+        }
         for profile in try await context.profiles(of: freed.map { PrincipalID($0.from) })
-        where profile.id > id {
+        where profile.id > id && profile.updatedAt <= undoneAt {
             // The key makes a repeated call finish this step, but not take it twice.
             let scope = IdempotencyScope(
                 principal: actor.id,
