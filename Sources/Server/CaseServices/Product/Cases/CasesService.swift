@@ -47,6 +47,10 @@ struct CasesService: Sendable {
             let files = try context.files(request.files, of: actor, in: shard)
             try CaseAction.create(new).requireImages(among: files, by: actor)
             guard actor.role != .integration else {
+                guard !request.send, request.bcc.isEmpty else {
+                    let field = request.send ? "send" : "bcc"
+                    throw WireError.invalid(field, "is for staff: create the case, then reply")
+                }
                 try context.requireReach(of: actor, to: new.queue, isChosen: !request.queue.isEmpty)
                 return relay(new, request.chosenValues(by: actor), files, by: actor, scope, reply)
             }
