@@ -36,7 +36,7 @@ class Desk:
         admin = Api(cluster, "admin")
         for number in range(people):
             admin("Directory/PutPrincipal", principal={"name": f"agent{number}", "role": "ROLE_AGENT", "teams": ["support"]})
-            admin("Directory/PutReply", reply={"name": f"Reply {number}", "text": "Thank you for your patience. " * 10})
+            admin("Directory/PutSavedReply", reply={"name": f"Reply {number}", "text": "Thank you for your patience. " * 10})
         self.eva = Screen(browser, node.link("eva"))
         self.eva.set_availability("Available")
         self.ann, self.count = Visitor(node, "My parcel has not come", name="Ann Lind"), 0

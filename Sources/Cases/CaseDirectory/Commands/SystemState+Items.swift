@@ -136,6 +136,7 @@ extension DirectoryKind {
     package func exists(_ name: String) -> SystemRefusal {
         switch subject {
         case .mailbox: .exists(field: "mailbox.address", id: name)
+        case .article: .exists(field: "article.name", id: name)
         case .blockedSender: .exists(field: "sender.name", id: name)
         default: .exists(field: "\(subject.label).name", id: name)
         }

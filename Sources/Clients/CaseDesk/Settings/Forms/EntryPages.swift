@@ -100,7 +100,9 @@ extension EntryPages {
                 try await Self.load(calls).namedPage()
             } save: { new, page, condition in
                 try await calls.save(new, replacing: page.editor.subject, if: condition)
-                return page.done
+                // The entry's page, to which some sections return, has moved with its name.
+                guard new.name != page.editor.subject.name else { return page.done }
+                return .redirect(to: calls.request.back ?? calls.url(nil, ["saved": "yes"]))
             }
         }
         routes.get("/new") { calls, _ in Response(try await Self.load(calls).newPage.html()) }

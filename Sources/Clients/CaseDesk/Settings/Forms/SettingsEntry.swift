@@ -27,10 +27,10 @@ extension SettingsCalls {
         let takenMax = taken.count + Self.identifierAttemptsMax
         while true {
             named.name = entry.identifier(avoiding: taken)
-            do {
+            do throws(CaseClientError) {
                 try await named.put(if: .isNew, renaming: "", on: client, options: options)
                 return named
-            } catch let error as CaseClientError {
+            } catch {
                 let isTaken =
                     error.field.hasSuffix(".name") && [.exists, .invalid].contains(error.kind)
                 guard isTaken, taken.insert(named.name).inserted, taken.count < takenMax else {

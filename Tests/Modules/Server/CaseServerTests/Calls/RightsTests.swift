@@ -123,14 +123,14 @@ import Testing
         let requester = try await node.add("rolf", .requester)
         let agent = try await node.add("eva", .agent, teams: ["default"])
         let id = try await node.create("hello", token: requester).caseIDText
-        let reply = PutReplyRequest.with {
+        let reply = PutSavedReplyRequest.with {
             $0.reply.name = "hello"
             $0.reply.text = "Hello!"
         }
         let calls: [(method: String, request: any CallMessage, isForAgents: Bool)] = [
             ("Cases/Look", GetRequest.with { $0.caseIDText = id }, true),
-            ("Directory/ListReplies", ListDirectoryRequest(), true),
-            ("Directory/Board", BoardRequest(), true), ("Directory/PutReply", reply, false),
+            ("Directory/ListSavedReplies", ListDirectoryRequest(), true),
+            ("Directory/Board", BoardRequest(), true), ("Directory/PutSavedReply", reply, false),
             ("Cases/Report", ReportRequest(), false),
             ("Cases/ReportCases", ReportCasesRequest(), false),
         ]

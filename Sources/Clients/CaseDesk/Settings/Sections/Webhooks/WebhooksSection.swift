@@ -85,8 +85,7 @@ struct WebhookPages: EntryPages {
             isNew: webhook == nil,
             groups: [
                 .init(
-                    properties: webhook == nil
-                        ? [name] + webhookProperties : webhookProperties + [paused]
+                    properties: [name] + webhookProperties + (webhook == nil ? [] : [paused])
                 ),
                 .init(title: t("Authentication header"), properties: headerProperties(of: webhook)),
             ],
