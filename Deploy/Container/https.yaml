@@ -7,7 +7,7 @@
 # For a trial, take help.localhost: Caddy's own authority signs that name.
 x-node: &node
   environment:
-    CASENODE_DESK_ADDRESS: https://${CASECLUSTER_DOMAIN:?set CASECLUSTER_DOMAIN to the public name, such as help.example.com}
+    CASENODE_PUBLIC_URL: https://${CASECLUSTER_DOMAIN:?set CASECLUSTER_DOMAIN to the public name, such as help.example.com}
 
 services:
   node1: *node

@@ -87,7 +87,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.instance }} is off by {{ $value | humanizeDuration }}."
-          description: Repair the machine's time synchronisation. A single node may wait for casectl clock accept or refuse.
+          description: Repair the machine's time synchronisation. A single node may wait for casectl clock confirm or refuse.
           runbook: Deploy/Guide/operations/running.md#how-it-fails
 
       - alert: CaseClusterCertificateExpiring
@@ -170,8 +170,8 @@ groups:
     rules:
       - alert: CaseClusterRelayDown
         expr: |
-          sum by (job) (increase(casecluster_mail_relay_failures_total[2m])) > 0
-          and max by (job) (casecluster_mail_oldest_waiting_seconds) > 60
+          sum by (job) (increase(casecluster_email_relay_failures_total[2m])) > 0
+          and max by (job) (casecluster_email_oldest_waiting_seconds) > 60
         for: 10s
         labels: {severity: critical}
         annotations:
@@ -179,8 +179,8 @@ groups:
           description: casectl email list shows the reason. Mail is tried again for two days.
           runbook: Deploy/Guide/mail.md#answers
 
-      - alert: CaseClusterMailWaiting
-        expr: max by (job) (max_over_time(casecluster_mail_oldest_waiting_seconds[30s])) > 3600
+      - alert: CaseClusterEmailWaiting
+        expr: max by (job) (max_over_time(casecluster_email_oldest_waiting_seconds[30s])) > 3600
         for: 30s
         labels: {severity: warning}
         annotations:
@@ -188,15 +188,15 @@ groups:
           description: casectl email list shows the reason. Remove the cause, and run casectl email retry.
           runbook: Deploy/Guide/mail.md#answers
 
-      - alert: CaseClusterOutgoingMailRefused
+      - alert: CaseClusterOutgoingEmailRejected
         expr: |
-          sum by (job) (increase(casecluster_mails_total{outcome="refused"}[15m])) > 4
-          > sum by (job) (increase(casecluster_mails_total{outcome="taken"}[15m])) / 4
+          sum by (job) (increase(casecluster_emails_total{outcome="rejected"}[15m])) > 4
+          > sum by (job) (increase(casecluster_emails_total{outcome="accepted"}[15m])) / 4
         for: 30s
         labels: {severity: warning}
         annotations:
           summary: "The relay refuses more than a fifth of the mail to customers for good."
-          description: Read the relay's reason in its log or on the cases, which are back with their owners.
+          description: Read the relay's reason in its log or on the cases, which are back with their assignees.
           runbook: Deploy/Guide/mail.md#answers
 
       - alert: CaseClusterMailboxFailing
@@ -217,33 +217,33 @@ groups:
           description: casectl webhook list shows the reason. Failing events wait for the receiver; those that are set aside need casectl webhook resend or skip.
           runbook: Deploy/Guide/webhooks.md#when-the-receiver-fails
 
-      - alert: CaseClusterIncomingMailRefused
-        expr: sum by (job) (increase(casecluster_mailbox_problems_total{kind="refused"}[1h])) > 0
+      - alert: CaseClusterIncomingEmailRejected
+        expr: sum by (job) (increase(casecluster_mailbox_problems_total{kind="rejected"}[1h])) > 0
         labels: {severity: warning}
         annotations:
           summary: "A mail in a mailbox became no case."
-          description: casectl intake refused shows the reason. The mail is in the mailbox's folder Refused.
+          description: casectl intake rejected shows the reason. The mail is in the mailbox's folder Rejected.
           runbook: Deploy/Guide/mail.md#connecting-a-mailbox
 
   - name: casecluster-cases
     interval: 10s
     rules:
-      - alert: CaseClusterCaseWaiting
-        expr: max by (job, queue) (max_over_time(casecluster_case_oldest_waiting_seconds[30s])) > 3 * 86400
+      - alert: CaseClusterCaseUnassigned
+        expr: max by (job, queue) (max_over_time(casecluster_case_oldest_unassigned_seconds[30s])) > 3 * 86400
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "A case without an owner entered the queue {{ $labels.queue }} {{ $value | humanizeDuration }} ago."
+          summary: "A case without an assignee entered the queue {{ $labels.queue }} {{ $value | humanizeDuration }} ago."
           description: Tell the team's supervisor. casectl dashboard says why no agent gets it.
           runbook: Deploy/Guide/terminal.md
 
-      - alert: CaseClusterNightOverdue
-        expr: max by (job) (casecluster_night_last_finished) == max by (job) (casecluster_night_last_finished offset 26h)
+      - alert: CaseClusterArchiveRunOverdue
+        expr: max by (job) (casecluster_archive_run_last_finished) == max by (job) (casecluster_archive_run_last_finished offset 26h)
         for: 1h
         labels: {severity: warning}
         annotations:
           summary: "No nightly run has finished for more than a day."
-          description: Look at casectl cluster nights, and for a shard without a leader in casectl cluster status.
+          description: Look at casectl cluster archive-runs, and for a shard without a leader in casectl cluster status.
           runbook: Deploy/Guide/operations/running.md#monitoring
 
       - alert: CaseClusterRetentionShortened

@@ -43,7 +43,7 @@ spec:
             - --console-listen-host=0.0.0.0
             - --operations-listen-host=0.0.0.0
             {{- if .Values.ingress.enabled }}
-            - --desk-address=https://{{ .Values.ingress.host }}
+            - --public-url=https://{{ .Values.ingress.host }}
             {{- with .Values.ingress.trustedProxies }}
             - {{ printf "--trusted-proxies=%s" (join " " .) | quote }}
             {{- end }}

@@ -11,9 +11,9 @@ from cluster import NODES, until
 AI = "AI agent"
 # Name: title, text, example question and switches.
 ARTICLES = {
-    "fuse": ("Change a fuse", "Turn the lamp **off**, and change the fuse.", "My lamp is dark and the fuse has blown", "--public", "--automatic"),
-    "parcel": ("Track a parcel", "Follow the link in your receipt.", "Where is my parcel with the shade", "--public", "--automatic"),
-    "returns": ("Return a parcel", "Use the label in the box.", "How do I return my parcel with the shade", "--public", "--automatic"),
+    "fuse": ("Change a fuse", "Turn the lamp **off**, and change the fuse.", "My lamp is dark and the fuse has blown", "--public", "--ai-approved"),
+    "parcel": ("Track a parcel", "Follow the link in your receipt.", "Where is my parcel with the shade", "--public", "--ai-approved"),
+    "returns": ("Return a parcel", "Use the label in the box.", "How do I return my parcel with the shade", "--public", "--ai-approved"),
 }
 DARK = ARTICLES["fuse"][2]
 
@@ -27,8 +27,8 @@ class Centre:
             self.ctl("article", "add", name, "--title", title, "--text", text, "--question", question, *switches)
         self.ctl("queue", "set", "default", "--address", "support@example.com", "--ai-agent")
         self.ctl("widget", "add", "shop")
-        for setting in (("mail-relay", relay.url), ("desk-address", "https://desk.example.com"), ("ai-chat-wait", "1m"), ("visitor-cases", "300"),
-                        ("chat-email-delay", "1h"), ("trusted-mail-server", "mx.example.com")):
+        for setting in (("email-relay", relay.url), ("public-url", "https://desk.example.com"), ("ai-chat-wait", "1m"), ("visitor-cases", "300"),
+                        ("chat-email-delay", "1h"), ("trusted-email-server", "mx.example.com")):
             self.ctl("settings", "set", *setting)
         self.tokens = {}
         for name, role in ("sam", "supervisor"), ("door", "intake"):

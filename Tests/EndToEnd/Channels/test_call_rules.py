@@ -15,7 +15,7 @@ def staff(cluster):
     cluster.ctl("admin", "settings", "set", "country-code", "46")
     cluster.ctl("admin", "team", "add", "phones")
     cluster.ctl("admin", "queue", "add", "hotline", "--team", "phones", "--address", CENTRE)
-    cluster.add("eva", "--team", "phones", "--phone", "201", "--phone", "08-465 004 01", "--maximum", "1")
+    cluster.add("eva", "--team", "phones", "--phone", "201", "--phone", "08-465 004 01", "--case-limit", "1")
     cluster.add("sam", "--role", "supervisor", "--team", "phones", "--display-name", "Sam Berg")
     cluster.add("pbx", "--role", "intake")
 
@@ -49,7 +49,7 @@ def test_all_orders_sent_twice_across_a_kill_give_the_same_case():
             return len(cases) >= len(orders) and all(call["ended_at"] and call["answered_at"] and call["has_voicemail"] for call in calls) and cases
         cases = until("every call has been answered and ended", settled, 4 * PATIENCE_SECONDS)
         assert sorted(case["requester"]["phone"] for case in cases) == [f"+467012345{number:02}" for number in range(len(orders))]
-        assert {(case["status"], case["owner"], case["queue"], case["call"]["state"],
+        assert {(case["status"], case["assignee"], case["queue"], case["call"]["state"],
                 case["call_count"]) for case in cases} == {("open", "eva", "hotline", "ended", 1)}
 
         def check(case):

@@ -13,7 +13,7 @@ ARTICLES = {
 def test_a_visitor_reads_articles_gets_answers_and_reaches_a_person(node, browser):
     sam = Sam(node)
     for name, (title, question, text) in ARTICLES.items():
-        node.ctl("article", "add", name, "--title", title, "--question", question, "--text", text, "--public", "--automatic")
+        node.ctl("article", "add", name, "--title", title, "--question", question, "--text", text, "--public", "--ai-approved")
     node.ctl("article", "add", "recall", "--title", "Secret bulb recall", "--question", "How do I change the bulb?", "--text", "Say nothing.")
     with Shop(node.address.rpartition(":")[2]) as shop:
         node.ctl("widget", "add", "shop", "--site", shop.address)

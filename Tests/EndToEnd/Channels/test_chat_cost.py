@@ -35,7 +35,7 @@ class Desk:
         node.ctl("settings", "set", "visitor-lines", "1000")
         admin = Api(cluster, "admin")
         for number in range(people):
-            admin("Directory/PutPrincipal", principal={"name": f"agent{number}", "role": "ROLE_AGENT", "teams": ["support"]})
+            admin("Directory/PutUser", user={"name": f"agent{number}", "role": "ROLE_AGENT", "teams": ["support"]})
             admin("Directory/PutSavedReply", reply={"name": f"Reply {number}", "text": "Thank you for your patience. " * 10})
         self.eva = Screen(browser, node.link("eva"))
         self.eva.set_availability("Available")

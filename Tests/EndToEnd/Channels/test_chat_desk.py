@@ -53,7 +53,7 @@ class Visitor:
 @pytest.fixture
 def eva(node, browser, samples):
     node.ctl("widget", "add", "shop", "--queue", "support")
-    node.ctl("queue", "set", "support", "--offer-time", "1h")
+    node.ctl("queue", "set", "support", "--accept-timeout", "1h")
     screen = Screen(browser, samples[0])
     screen.set_availability("Available")
     screen.see("3", "#count-mine")
@@ -131,7 +131,7 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     eva.see("Chat from Di", "#rings")
     pictures(eva, "chat-third")
     assert not [fault for fault in Axe().run(page).response["violations"] if fault["impact"] in ("serious", "critical")]
-    page.goto(f"{node.address}/board")
+    page.goto(f"{node.address}/dashboard")
     eva.see("Chat from Di", "#rings")
 
     # A supervisor gets the team's chat when no agent can take it. This visitor gives no name.
@@ -139,7 +139,7 @@ def test_an_agent_holds_several_chats(node, eva, pictures):
     eva.set_availability("Away")
     node.ctl("agent", "presence", "available", token=sam)
     ed = Visitor(node, "Is anybody there?", page="shop.test/cart")
-    until("the chat rings for Sam", lambda: node.ctl("case", "show", ed.case, token=sam)[0]["owner"] == "sam")
+    until("the chat rings for Sam", lambda: node.ctl("case", "show", ed.case, token=sam)[0]["assignee"] == "sam")
     page.goto(f"{node.address}/desk/mine/{ed.case}")
     eva.see(re.compile(r"Visitor [0-9A-F]{4}"), "#customer")
     eva.see("shop.test/cart", "#customer")

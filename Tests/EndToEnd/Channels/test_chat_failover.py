@@ -125,7 +125,7 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
     titles = {case["title"]: case["id"] for case in cluster.ctl("sam", "case", "list")}
     cases = [titles[f"Lamp {chat} is dark"] for chat in range(CHATS)]
     # The first chat is answered at the desk.
-    link = cluster.ctl("admin", "token", "issue", "sam", "--once")[0]["secret"]
+    link = cluster.ctl("admin", "token", "issue", "sam", "--single-use")[0]["secret"]
     desk = Screen(agents_browser, f"http://127.0.0.1:{balancer}/signin#{link}").page
     cluster.ctl("sam", "case", "assign-to-me", cases[0])
     desk.goto(f"http://127.0.0.1:{balancer}/desk/mine/{cases[0]}")

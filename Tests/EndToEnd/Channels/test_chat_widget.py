@@ -102,7 +102,7 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     assert sam.read(sam.case("Now the switch is stuck")) == ["Now the switch is stuck", "since today"]
     assert not ann.context.cookies() and not [request for request in requests if (token := request.headers.get("authorization")) and token[7:] in request.url]
 
-    sam.do("update", sam.case("Now the switch is stuck"), "--requester-address", "ann@example.org")
+    sam.do("update", sam.case("Now the switch is stuck"), "--requester-email", "ann@example.org")
     ann.see("This conversation continues by email.")
 
 
@@ -163,7 +163,7 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
 
     # The visitor of a merged chat keeps their lines, and can still be answered.
     ann.say("One more thing")
-    target = sam.do("create", "--message", "Not for Ann", "--requester-address", "bob@example.com")[0]["id"]
+    target = sam.do("create", "--text", "Not for Ann", "--requester-email", "bob@example.com")[0]["id"]
     sam.do("merge", sam.case("One more thing"), "--into", target)
     ann.see("We handle this together with another case.")
     ann.say("The switch is stuck too")
@@ -179,7 +179,7 @@ def test_a_suspended_chat_promises_no_reply_and_goes_on_once_it_is_restored(node
     node.ctl("settings", "set", "widget-cases", "1")
     ann = Visitor(browser).open(shop.address)
     ann.see("We reply now", "header")
-    node.ctl("chat", "begin", "shop", "Cheap pills")
+    node.ctl("chat", "start", "shop", "Cheap pills")
     ann.say("My lamp flickers")
     ann.see("Yours is saved and waits for review")
     ann.see("We reply as soon as we can", "header")
@@ -382,7 +382,7 @@ def test_a_chat_follows_its_person_and_nobody_else(node, browser, shop, sam):
 
 def test_a_page_has_one_widget_that_follows_it_and_asks_for_an_address_first(node, browser, shop, sam, relay):
     node.ctl("queue", "set", "default", "--address", "help@example.com")
-    node.ctl("settings", "set", "mail-relay", relay.url)
+    node.ctl("settings", "set", "email-relay", relay.url)
     node.ctl("widget", "add", "other", "--site", shop.address, "--greeting", "Welcome to the other shop")
     ann = Visitor(browser)
     ann.context.add_init_script("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('denied'); } })")

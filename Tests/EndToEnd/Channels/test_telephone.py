@@ -146,16 +146,16 @@ def test_events_wait_in_memory_until_the_cluster_has_a_quorum(cluster):
 @pytest.mark.parametrize("missed", [2, pytest.param(50, marks=pytest.mark.release(job="channels"))])
 def test_real_calls_through_kamailio_end_with_the_right_cases(node, line, missed):
     eva = node.ctl("token", "issue", "eva")[0]["secret"]
-    node.ctl("agent", "set", "eva", "--maximum", "100")
+    node.ctl("agent", "set", "eva", "--case-limit", "100")
     # Unaccepted emails would keep the dispatcher from giving her the call back.
     for email in node.ctl("case", "list", token=line.sam):
-        node.ctl("case", "take", email["id"], token=eva)
+        node.ctl("case", "assign-to-me", email["id"], token=eva)
     node.ctl("agent", "presence", "available", token=eva)
     with Exchange(node.work, line.url) as exchange:
         exchange.call("answered", "0739876543", answered_at="401")
         case = line.case("answered-1", "ended", agent="eva")
         line.await_events(case, "newCall", "answer", "hangup")
-        assert (case["owner"], case["requester"]["phone"]) == ("eva", "+46739876543")
+        assert (case["assignee"], case["requester"]["phone"]) == ("eva", "+46739876543")
 
         exchange.call("abandoned", "anonymous")
         leave_voicemail(line.url, "abandoned-1", tone(1))
@@ -164,8 +164,8 @@ def test_real_calls_through_kamailio_end_with_the_right_cases(node, line, missed
         exchange.call("again", ANN, times=missed)
         case = line.case(f"again-{missed}", "missed")
         assert (case["title"], case["call_count"], case["needs_call_back"]) == (f"Call back: {ANN}", missed, True)
-        until("the call back is assigned", lambda: line.case(f"again-{missed}", "missed")["owner"] == "eva")
-        assert [agent["takes_cases"] for agent in node.ctl("agent", "list") if agent["name"] == "eva"] == [True]
+        until("the call back is assigned", lambda: line.case(f"again-{missed}", "missed")["assignee"] == "eva")
+        assert [agent["available"] for agent in node.ctl("agent", "list") if agent["name"] == "eva"] == [True]
 
         exchange.call("internal", "401", to="402", answered_at="402")
         exchange.call("back", "401", to="0701234567", answered_at="0701234567")

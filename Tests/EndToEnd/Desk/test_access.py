@@ -30,7 +30,7 @@ def test_emailed_links_are_kept_nowhere(cluster, post):
     token = visitor.cookies["session"]
     node.ctl("agent", "add", "nils", "--email", "nils@example.com", token=token)
     node.ctl("mailbox", "add", "help@example.com", "--queue", "default", *SERVERS, "--password-file", "-", token=token, given=PASSWORD)
-    node.ctl("settings", "set", "desk-address", node.address, token=token)
+    node.ctl("settings", "set", "public-url", node.address, token=token)
     node.ctl("agent", "invite", "nils", token=token)
     mails = [post.take("nils")]
     # This server files nothing by itself, so the test does what Google's would.
@@ -42,7 +42,7 @@ def test_emailed_links_are_kept_nowhere(cluster, post):
         mails.append(post.take(address.partition("@")[0]))
     assert all(visitor.opens(link_in(mail).partition("#")[2]) for mail in mails)
     node.ctl("case", "update", case, "--requester-name", "Ann Ek", token=token)
-    node.ctl("case", "comment", case, "--text", "Change the bulb.", token=token)
+    node.ctl("case", "reply", case, "--text", "Change the bulb.", token=token)
 
     # The links come back: in a bounce, and quoted and attached in a reply.
     post.put("help", 2, bounce_of(mails[0]))
@@ -83,8 +83,8 @@ class Visitor:
 
 
 def send_through(cluster, relay):
-    for words in ("queue set default --address help@example.com", f"settings set mail-relay {relay.url}",
-                  "settings set desk-address https://desk.example", "agent add eva --email eva@example.com"):
+    for words in ("queue set default --address help@example.com", f"settings set email-relay {relay.url}",
+                  "settings set public-url https://desk.example", "agent add eva --email eva@example.com"):
         cluster.ctl("admin", *words.split())
 
 

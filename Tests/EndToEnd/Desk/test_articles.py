@@ -14,7 +14,7 @@ def test_the_editor_damages_nothing_and_keeps_a_text_that_a_colleague_has_overta
     expect(editor.locator("h3")).to_have_text("Red")
     editor.press("Control+End")
     page.keyboard.type("\n## Then\n- Change the **fuse**.")
-    node.ctl("article", "change", "lamp", "--text", "Change the bulb.")
+    node.ctl("article", "set", "lamp", "--text", "Change the bulb.")
     page.locator("main button.primary").click()
     eva.see("Save again to replace their text", "#notice")
     pictures(eva, "article-editor")

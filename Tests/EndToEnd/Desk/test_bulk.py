@@ -39,7 +39,7 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
 
     # Ticks outlast live updates. A new priority is no reason to hold a reply back, but a customer's message is.
     node.ctl("case", "update", address, "--priority", "high", token=sam)
-    node.ctl("intake", "mail", "-", token=door,
+    node.ctl("intake", "email", "-", token=door,
              given=f"From: kofi@example.com\nTo: support@example.com\nSubject: Re: [Case {invoice}]\nMessage-ID: <2@kofi>\n\nAnd a third time!")
     eva.see("High", f"#case-{address}")
     eva.see("And a third time!", f"#case-{invoice}")
@@ -96,7 +96,7 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
         ["Hello Ann, it works again."], ["Hello Ann, it works again."], ["Hello Elin, it works again."], []]
     until("three emails", lambda: sum("works again" in text(mail) for _, mail in outbox) == 3)
 
-    page.goto(f"{node.address}/find?q=status:resolved")
+    page.goto(f"{node.address}/search?q=status:resolved")
     page.locator("#select-all").check()
     page.keyboard.press("l")
     pane.get_by_label("Add tags").fill("outage, night")

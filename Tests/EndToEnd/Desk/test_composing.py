@@ -23,16 +23,16 @@ def test_a_reply_reaches_the_people_named_above_it(node, browser, intake_token):
         "From: Ann <ann@kund.example>\nTo: support@example.com\nCc: ben@kund.example, cia@kund.example\n"
         "Message-ID: <copies@kund.example>\n\nThe line is dead.\n"
     )
-    case = node.ctl("intake", "mail", "-", token=intake_token, given=mail)[0]["id"]
+    case = node.ctl("intake", "email", "-", token=intake_token, given=mail)[0]["id"]
     sam = Screen(browser, node.link("sam"), locale="en")
-    sam.page.goto(f"{node.address}/desk/waiting/{case}")
+    sam.page.goto(f"{node.address}/desk/unassigned/{case}")
     sam.see("ben@kund.example", "#people")
     sam.page.get_by_label("Leave out cia@kund.example").check(force=True)
     sam.write("Press the button.")
     # The customer's next mail adds a Cc address, which is offered but not added. The address that the agent removed
     # earlier must not come back.
     mail = mail.replace("cia@", "dan@kund.example, cia@").replace("<copies@", "<more@").replace("is dead", "is still dead")
-    node.ctl("intake", "mail", "-", token=intake_token, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
+    node.ctl("intake", "email", "-", token=intake_token, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
     expect(sam.page.locator("#composer").get_by_label("Leave out dan@kund.example")).to_be_checked()
     sam.page.locator("#composer").get_by_label("Leave out dan@kund.example").uncheck(force=True)
     sam.send("Send and keep open")
@@ -48,7 +48,7 @@ def test_a_reply_reaches_the_people_named_above_it(node, browser, intake_token):
         "messages": [{"at": "2026-12-17T09:00:12Z", "from": "visitor", "name": "Vi", "text": "Anybody?"}],
     }
     case = node.ctl("intake", "chat", "-", token=intake_token, given=json.dumps(chat))[0]["id"]
-    sam.page.goto(f"{node.address}/desk/waiting/{case}")
+    sam.page.goto(f"{node.address}/desk/unassigned/{case}")
     sam.write("I am here.")
     sam.press("Send")
     sam.see("I am here.")
@@ -63,8 +63,8 @@ def test_a_note_and_a_reply_keep_their_own_drafts(node, browser, intake_token):
 
     def opened(headers, text="The line is dead.", sender="Ann <ann@kund.example>"):
         mail = f"From: {sender}\nTo: support@example.com\nMessage-ID: <composing-{next(numbers)}@kund.example>\n{headers}\n{text}\n"
-        case = node.ctl("intake", "mail", "-", "--queue", "support", token=intake_token, given=mail)[0]["id"]
-        node.ctl("case", "take", case, token=token)
+        case = node.ctl("intake", "email", "-", "--queue", "support", token=intake_token, given=mail)[0]["id"]
+        node.ctl("case", "assign-to-me", case, token=token)
         page.goto(f"{node.address}/desk/mine/{case}")
         return case
 

@@ -17,8 +17,8 @@ def look(pictures, screen, name):
 
 
 def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, outbox, pictures):
-    node.ctl("settings", "set", "centre-name", "Tallvik Fibre")
-    node.ctl("requester", "add", "kim", "--address", "kim@kund.example", "--display-name", "Kim Ek")
+    node.ctl("settings", "set", "company-name", "Tallvik Fibre")
+    node.ctl("requester", "add", "kim", "--email", "kim@kund.example", "--display-name", "Kim Ek")
     sam = node.ctl("token", "issue", "sam")[0]["secret"]
     kim = Screen(browser, node.link("kim"), locale="en", viewport={"width": 390, "height": 800})
     page = kim.page
@@ -41,7 +41,7 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     case = page.url.rsplit("/", 1)[1]
     page.get_by_role("button", name="Send").click()
     has_error("[name=text]", "This field is required.")
-    node.ctl("case", "comment", case, "--text", "Please check:\n- the **cable**\n- https://tallvik.example/status", token=sam)
+    node.ctl("case", "reply", case, "--text", "Please check:\n- the **cable**\n- https://tallvik.example/status", token=sam)
     kim.see("Waiting for your reply", "#moves")
     has_error("[name=text]", "This field is required.")  # The update has not wiped it.
 
@@ -56,7 +56,7 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     page.get_by_role("button", name="Sign in").click()
     kim.see("Waiting for your reply", ".many")
     look(pictures, kim, "customer-cases")
-    node.ctl("case", "resolve", case, "--message", "We have changed a part in your street.", token=sam)
+    node.ctl("case", "resolve", case, "--text", "We have changed a part in your street.", token=sam)
     page.get_by_role("link", name="Broadband down").click()
     kim.see("Did this solve your problem?", "#answer")
     look(pictures, kim, "customer-resolved")
@@ -81,7 +81,7 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     page.locator("button.primary").click()
     kim.see("Still down", "#log")
     kim.settle()
-    node.ctl("case", "comment", case, "--text", "We are on our way.", "--keep-open", token=sam)
+    node.ctl("case", "reply", case, "--text", "We are on our way.", "--keep-open", token=sam)
     kim.see("We are on our way.", "#log")
 
     # A text that was not sent can still be copied.

@@ -25,12 +25,12 @@ NO_REFRESH = "const later = setTimeout; window.setTimeout = (run, wait, ...rest)
 
 def test_a_case_is_live_on_three_screens_from_question_to_rating(node, browser, samples, pictures):
     """A customer asks, two agents help, and it ends."""
-    node.ctl("requester", "add", "ann", "--address", "ann@kund.example", "--display-name", "Ann Berg")
+    node.ctl("requester", "add", "ann", "--email", "ann@kund.example", "--display-name", "Ann Berg")
     node.ctl("reply", "set", "Socket", "--text", "Hello {customer}! Which socket is it?")
     ann = Screen(browser, node.link("ann"))
     eva, sam = (Screen(browser, link) for link in samples)
     for staff in (eva, sam):
-        staff.page.goto(f"{node.address}/desk/waiting")
+        staff.page.goto(f"{node.address}/desk/unassigned")
     ann.page.goto(f"{node.address}/my/new")
     ann.page.locator("input[name=title]").fill("The lamp <b>blinks</b>")
     ann.page.locator("textarea").fill("Every night & all night.\nWhy?")
@@ -77,7 +77,7 @@ def test_a_case_is_live_on_three_screens_from_question_to_rating(node, browser, 
 def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples):
     """The node dies under a text: what was typed stays, and arrives once."""
     eva = Screen(browser, samples[0])
-    eva.page.goto(f"{node.address}/desk/waiting")
+    eva.page.goto(f"{node.address}/desk/unassigned")
     eva.page.locator("#cases li a").first.click()
     eva.page.locator("#composer textarea").fill("Half a sent")
     eva.settle()
@@ -100,7 +100,7 @@ def test_a_text_arrives_once_when_the_node_dies_under_it(node, browser, samples)
     eva.page.route("**/events?*", lambda route: route.abort())
     eva.page.reload()
     eva.page.locator("#composer textarea").fill("Too late")
-    node.ctl("case", "comment", case, "--text", "I was faster", token=token)
+    node.ctl("case", "reply", case, "--text", "I was faster", token=token)
     eva.press("Send")
     eva.see("Sam Holm replied in the meantime", "#notice")
     eva.see("I was faster", "#notice")
@@ -122,12 +122,12 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
     node.ctl("team", "add", "billing")
     node.ctl("queue", "add", "billing", "--team", "billing")
     node.ctl("queue", "add", "phones", "--team", "support")
-    node.ctl("agent", "add", "bo", "--team", "support", "--team", "billing", "--maximum", "100")
-    node.ctl("agent", "set", "eva", "--maximum", "100")
+    node.ctl("agent", "add", "bo", "--team", "support", "--team", "billing", "--case-limit", "100")
+    node.ctl("agent", "set", "eva", "--case-limit", "100")
     tokens = {name: node.ctl("token", "issue", name)[0]["secret"] for name in ("eva", "sam", "bo")}
     screens = [Screen(browser, node.link("eva")) for _ in range(4)]
     screens.append(Screen(browser, node.link("sam"), locale="sv"))
-    views = ["mine", "waiting", "queue.phones", "solved", "owner.bo"]
+    views = ["mine", "waiting", "queue.phones", "solved", "assignee.bo"]
     for screen, view in zip(screens, views):
         screen.page.add_init_script(NO_REFRESH)
         screen.page.goto(f"{node.address}/desk/{view}")
@@ -140,16 +140,16 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
 
     # Create an urgent case for the supervisor's "Supervisor alerts" list, because the random actions usually leave that list
     # empty.
-    node.ctl("case", "create", "--message", "It burns.", "--requester-name", "Kim", "--queue", "support", "--priority", "urgent",
-             "--as-owner", token=tokens["bo"])
+    node.ctl("case", "create", "--text", "It burns.", "--requester-name", "Kim", "--queue", "support", "--priority", "urgent",
+             "--assign-to-me", token=tokens["bo"])
     cases, done = [], 0
     for number in range(60):
         who = chance.choice(list(tokens))
         if number < 12 or chance.random() < 0.2:
             queue = chance.choice(["support", "phones"])
             made = node.ctl(
-                "case", "create", "--title", f"Case {number} <&>", "--message", "It hums.",
-                "--requester-name", f"Kim {number}", "--requester-address", f"kim{number}@kund.example", "--queue", queue,
+                "case", "create", "--title", f"Case {number} <&>", "--text", "It hums.",
+                "--requester-name", f"Kim {number}", "--requester-email", f"kim{number}@kund.example", "--queue", queue,
                 "--priority", chance.choice(["low", "normal", "high", "urgent"]), token=tokens[who],
             )
             cases.append(made[0]["id"])
@@ -157,10 +157,10 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
         case = chance.choice(cases)
         words = chance.choice([
             ("take",), ("take",), ("comment", "--text", f"Word {number}"), ("note", "--text", "A note"),
-            ("park", "--reason", "parts"), ("resume",), ("escalate", "--reason", "hard", "--to-supervisor"),
-            ("transfer-queue", "--to", "billing"), ("transfer-queue", "--to", "phones"),
-            ("propose-solution", "--note", "done", "--message", "Done."), ("reopen", "--reason", "no"),
-            ("close", "--notes", "gone"),
+            ("park", "--text", "parts"), ("resume",), ("escalate", "--text", "hard", "--to-supervisor"),
+            ("transfer-to-queue", "--to", "billing"), ("transfer-to-queue", "--to", "phones"),
+            ("resolve", "--note", "done", "--text", "Done."), ("reopen", "--text", "no"),
+            ("close", "--text", "gone"),
         ])
         with contextlib.suppress(Refused):  # Some randomly chosen actions are not allowed.
             node.ctl("case", words[0], case, *words[1:], token=tokens[who])
@@ -207,7 +207,7 @@ def test_a_change_reaches_only_the_browsers_that_it_concerns(node):
 def test_nobody_finds_anothers_draft(node, browser, samples):
     """Two people at one computer, one after the other."""
     eva = Screen(browser, node.link("eva"))
-    eva.page.goto(f"{node.address}/desk/waiting")
+    eva.page.goto(f"{node.address}/desk/unassigned")
     eva.page.locator("#cases li a").first.click()
     eva.see("Broadband", "#title")
     address = eva.page.url
@@ -240,7 +240,7 @@ def test_the_keyboard_alone_resolves_a_case(node, browser, samples):
     # waits for a supervisor.
     node.ctl("queue", "add", "keys", "--team", "support")
     node.ctl(
-        "case", "create", "--title", "No sound", "--message", "It is quiet.", "--queue", "keys", "--requester-address",
+        "case", "create", "--title", "No sound", "--text", "It is quiet.", "--queue", "keys", "--requester-email",
         "kim@kund.example", token=node.ctl("token", "issue", "sam")[0]["secret"],
     )
     nils.page.goto(f"{node.address}/desk/queue.keys")
@@ -279,7 +279,7 @@ def test_pages_are_small_accessible_and_fit_a_phone(node, browser, samples, pict
             browser, node.link("eva"), color_scheme=scheme, locale=locale,
             viewport={"width": width, "height": 800},
         )
-        eva.page.goto(f"{node.address}/desk/waiting")
+        eva.page.goto(f"{node.address}/desk/unassigned")
         eva.page.locator("#cases li a").first.click()
         eva.see("Broadband", "#title")
         # Fetches after that of the case are live updates, whose number depends on timing.
@@ -318,7 +318,7 @@ def test_a_page_and_a_step_cost_few_calls(floor):
         page.wait_for_function("row => events.some(event => event.includes(row))", arg=f'id="case-{case}" data-version="{version}"')
         eva.settle()
 
-    version = node.ctl("case", "comment", case, "--text", "We come today.", "--keep-open", token=floor.tokens["eva"])[0]["version"]
+    version = node.ctl("case", "reply", case, "--text", "We come today.", "--keep-open", token=floor.tokens["eva"])[0]["version"]
     await_event(version)
     # The first key or click reports that Eva is present, which is no part of the step.
     eva.key("Shift")

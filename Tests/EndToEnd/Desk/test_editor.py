@@ -143,7 +143,7 @@ def test_the_conversation_keeps_its_room_and_a_composing_enter_chooses_nothing(f
     keys.insert_text("\nA line" * 40)
     assert box_of(page.locator("#composer"))["height"] <= 340
     page.locator("#composer input[type=file]").set_input_files([{"name": f"{'long ' * 8}{n}.txt", "mimeType": "text/plain", "buffer": b"x"} for n in range(12)])
-    node.ctl("case", "comment", case, "--text", "I was faster.\n" * 30, "--keep-open", token=floor.tokens["sam"])
+    node.ctl("case", "reply", case, "--text", "I was faster.\n" * 30, "--keep-open", token=floor.tokens["sam"])
     eva.see("I was faster.")
     eva.press("Send")
     eva.see("Sam Holm replied", "#notice")

@@ -28,7 +28,7 @@ def submit(node, name, text, subtype="plain", answers=None, files=()):
         mail.add_related(picture(60), "image", "png", cid="<a@b>")
     for file_name, content in files:
         mail.add_attachment(content, "application", "octet-stream", filename=file_name)
-    return node.ctl("intake", "mail", "-", given=mail.as_string())[0]["id"]
+    return node.ctl("intake", "email", "-", given=mail.as_string())[0]["id"]
 
 
 def test_html_is_shown_as_written_and_attachments_are_downloaded(node, browser, pictures):

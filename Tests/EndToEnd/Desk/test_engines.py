@@ -69,7 +69,7 @@ def write_an_email(browser, node, site, outbox):
     settle(browser)
     browser.click("button.primary")
     browser.see("Unassigned")
-    browser.go(f"{node.address}/desk/waiting")
+    browser.go(f"{node.address}/desk/unassigned")
     settle(browser)
     browser.click("#cases a", "Broadband down")
     browser.see("Nothing loads", "#log")
@@ -178,7 +178,7 @@ def hold_a_chat(browser, node, site):
 @pytest.mark.release(job="engines")
 @pytest.mark.parametrize("engine", ["chromium", "webkit", "firefox"])
 def test_desk_and_widget_work(engine, node, outbox, site):
-    node.ctl("queue", "set", "support", "--offer-time", "1h")
+    node.ctl("queue", "set", "support", "--accept-timeout", "1h")
     with Browser(engine, node.work, node.cluster.port + 50) as browser:
         write_an_email(browser, node, site, outbox)
         hold_a_chat(browser, node, site)

@@ -68,7 +68,7 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
     eva.settle()
 
     # A key also waits for a page that is loaded anew.
-    release = holding("**/board")
+    release = holding("**/dashboard")
     keys.type("gb?")
     release()
     expect(page.locator("h1")).to_have_text("Dashboard")
@@ -79,7 +79,7 @@ def test_every_command_is_found_and_no_key_goes_astray(floor, pictures):
     keys.type("gm?")
     keys.press("Control+k")
     expect(page.locator("#palette")).to_be_visible()
-    assert page.url.endswith("/board") and page.locator("#keys").is_hidden()
+    assert page.url.endswith("/dashboard") and page.locator("#keys").is_hidden()
 
 
 def test_single_keys_escalate_a_case_and_resolve_a_thank_you(floor):
@@ -91,7 +91,7 @@ def test_single_keys_escalate_a_case_and_resolve_a_thank_you(floor):
     eva.see("escalated", "#strip")
 
     case, number = floor.open("Dark")
-    node.ctl("case", "resolve", case, "--message", "Change the fuse.", token=floor.tokens["eva"])
+    node.ctl("case", "resolve", case, "--text", "Change the fuse.", token=floor.tokens["eva"])
     floor.mail("Re: Dark", answers=number, text="Thank you!")
     eva.page.reload()
     eva.see("Thank you!")

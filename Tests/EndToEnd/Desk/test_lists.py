@@ -10,11 +10,11 @@ def test_lists_are_grouped_filtered_and_live(floor):
     eva, node, page = floor.eva, floor.node, floor.eva.page
     plain, answered, asked, urgent = floor.mails(["Plain", "Answered", "Asked", "Burning"])
     for case in (plain, answered, asked, urgent):
-        node.ctl("case", "take", case, token=floor.tokens["eva"])
+        node.ctl("case", "assign-to-me", case, token=floor.tokens["eva"])
     node.ctl("case", "update", urgent, "--priority", "urgent", token=floor.tokens["eva"])
     page.goto(f"{node.address}/desk/mine")
-    node.ctl("case", "comment", answered, "--text", "Soon.", "--keep-open", token=floor.tokens["eva"])
-    node.ctl("case", "comment", asked, "--text", "Which?", token=floor.tokens["eva"])
+    node.ctl("case", "reply", answered, "--text", "Soon.", "--keep-open", token=floor.tokens["eva"])
+    node.ctl("case", "reply", asked, "--text", "Which?", token=floor.tokens["eva"])
     # A case that is assigned to the user needs no click to appear.
     given, _ = floor.mail("Given")
     node.ctl("case", "reassign", given, "--to", "eva", token=floor.tokens["sam"])

@@ -48,7 +48,7 @@ def test_every_form_opens_inside_the_window(node, browser, floor, outbox):
         for name in ("Park", "Transfer", "Escalate", "Wait on a third party", "Close case", "Normal", "support"):
             assert any(name in text for text in pressed), f"{name} was not there at {width}: {pressed}"
         pressed = []
-        sam.page.goto(f"{node.address}/desk/owner.eva")
+        sam.page.goto(f"{node.address}/desk/assignee.eva")
         open_each(sam.page, ".cases .move", pressed)
         assert pressed == ["Urgent first", "Filter", "Reassign all"], pressed
 
@@ -57,12 +57,12 @@ def test_pages_are_accessible_and_show_local_times(node, browser, samples, pictu
     chat = node.ctl("intake", "chat", str(ROOT / "Deploy/Samples/11-chat-move-house.json"), "--queue", "support")[0]["id"]
     node.ctl("agent", "set", "sam", "--admin")
     node.ctl("backup", "create", str(node.work / "backup"))
-    node.ctl("article", "add", "bulb", "--title", "Change the bulb", "--question", "How do I change the bulb?", "--text", "Turn it.", "--public", "--automatic")
+    node.ctl("article", "add", "bulb", "--title", "Change the bulb", "--question", "How do I change the bulb?", "--text", "Turn it.", "--public", "--ai-approved")
     node.ctl("queue", "set", "support", "--ai-agent")
     node.ctl("widget", "add", "lamps", "--queue", "support")
     node.ctl("settings", "set", "ai-chat-wait", "60s")
     for question in ("How do I change the bulb?", "Can I get a fixed IP address?"):
-        node.ctl("chat", "begin", "lamps", question)
+        node.ctl("chat", "start", "lamps", question)
     sam = Screen(browser, node.link("sam"), timezone_id="Asia/Tokyo", locale="en-GB")
     page = sam.page
 
@@ -77,7 +77,7 @@ def test_pages_are_accessible_and_show_local_times(node, browser, samples, pictu
     page.locator("[name=kind]").select_option("choice")
     expect(page.locator("[name=choices]")).to_be_visible()
     eva, admin = Screen(browser, node.link("eva")), Screen(browser, f"{node.address}/signin#{node.token}")
-    for screen, path in ((eva, "new"), (sam, "desk/waiting"), (sam, "board"), (admin, "settings/people")):
+    for screen, path in ((eva, "new"), (sam, "desk/unassigned"), (sam, "board"), (admin, "settings/people")):
         screen.page.goto(f"{node.address}/{path}")
         assert not [fault for fault in faults(screen.page) if fault[0] in ("serious", "critical")], path
 

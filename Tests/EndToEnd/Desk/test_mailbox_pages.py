@@ -50,7 +50,7 @@ def send_test_mail(admin, address, outcome):
 
 
 def open_case(node, screen, title):
-    until(title, lambda: title in screen.page.goto(f"{node.address}/desk/waiting").text())
+    until(title, lambda: title in screen.page.goto(f"{node.address}/desk/unassigned").text())
     screen.page.locator("#cases li a", has_text=title).click()
     screen.see(title, "#title")
     return screen.page.locator("#moves").get_attribute("data-case")
@@ -130,7 +130,7 @@ def large_mail(post, eva, answer, megabytes):
 
 
 def customers_files(node, browser, pictures, eva, case):
-    node.ctl("requester", "add", "ann", "--address", "ann@kund.example")
+    node.ctl("requester", "add", "ann", "--email", "ann@kund.example")
     ann = sign_in(browser, node.link("ann"), viewport={"width": 390, "height": 800})
     ann.page.goto(f"{node.address}/my/{case}")
     attach(ann, "#answer", "photo.png", picture(50))

@@ -12,7 +12,7 @@ def test_a_mention_is_completed_arrives_live_and_is_read_by_opening_the_case(flo
     node.ctl("agent", "add", "evert", "--team", "sales", "--display-name", "Evert Ny")
     node.ctl("agent", "set", "eva", "--email", "eva@staff.example")
     case, _ = floor.mail("Dark hall")
-    node.ctl("case", "take", case, token=floor.tokens["sam"])
+    node.ctl("case", "assign-to-me", case, token=floor.tokens["sam"])
     eva.page.goto(f"{node.address}/desk/mentions")
     eva.see("No unread mentions", "main")
     # The tab that raises a notification tells the others of it.

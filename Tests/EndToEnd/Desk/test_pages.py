@@ -67,11 +67,11 @@ def node(cluster, tmp_path, monkeypatch):
 @pytest.fixture
 def company(node, relay):
     """A supervisor who is an admin, an agent, a customer, and a case in each status. Returns the emails that were sent."""
-    for name, value in (("centre-name", "Тальвик"), ("language", "el"), ("mail-relay", relay.url), ("desk-address", node.address)):
+    for name, value in (("company-name", "Тальвик"), ("language", "el"), ("email-relay", relay.url), ("public-url", node.address)):
         node.ctl("settings", "set", name, value)
     node.ctl("team", "set", "default", "--display-name", "Поддержка")
-    node.ctl("queue", "set", "default", "--display-name", "Поддержка", "--address", "help@example.com", "--acknowledge",
-             "--service-level", "first-answer 30m", "--service-level", "solution 8h")
+    node.ctl("queue", "set", "default", "--display-name", "Поддержка", "--address", "help@example.com", "--send-acknowledgement",
+             "--sla-target", "first_response 30m", "--sla-target", "resolution 8h")
     node.ctl("queue", "add", "billing", "--team", "default", "--display-name", "Счета")
     node.ctl("widget", "add", "shop", "--greeting", "Привет!")
     node.ctl("webhook", "add", "Магазин", "--url", "https://192.0.2.1/", "--paused")
@@ -80,11 +80,11 @@ def company(node, relay):
     node.ctl("trigger", "add", "Спам", "--header", "X-Spam-Flag: YES", "--trash")
     node.ctl("field", "add", "plan", "--display-name", "Тариф", "--choice", "Дом", "--choice", "Офис")
     node.ctl("article", "add", "lamp", "--title", "Нет связи", "--text", "Замените предохранитель.", "--written-in", "ru")
-    node.ctl("article", "change", "lamp", "--public", "--automatic", "--question", "Ничего не работает")
+    node.ctl("article", "set", "lamp", "--public", "--ai-approved", "--question", "Ничего не работает")
     node.ctl("reply", "set", "Спасибо", "--text", "Спасибо, {customer}!")
     node.ctl("agent", "add", "mia", "--team", "default", "--display-name", "Мия Эк", "--role", "supervisor", "--admin", "--email", "mia@example.com")
     node.ctl("agent", "add", "eva", "--team", "default", "--display-name", "Ева Линд", "--email", "eva@example.com")
-    node.ctl("requester", "add", "ann", "--address", "ann@kund.example", "--display-name", "Анна Берг")
+    node.ctl("requester", "add", "ann", "--email", "ann@kund.example", "--display-name", "Анна Берг")
     mia = node.ctl("token", "issue", "mia")[0]["secret"]
     histories = [
         [["update", "--priority", "urgent"]],
@@ -95,13 +95,13 @@ def company(node, relay):
         [["take"], ["delete"]],
     ]
     for number, steps in enumerate(histories):
-        case = node.ctl("intake", "mail", "-", token=mia, given=(
+        case = node.ctl("intake", "email", "-", token=mia, given=(
             f"From: Анна Берг <ann@kund.example>\nTo: help@example.com\nCc: bo@kund.example\nSubject: Нет связи {number}\n"
             f"Message-ID: <{number}@kund.example>\nContent-Type: text/plain; charset=utf-8\n\nНичего не работает.\n"
         ))[0]["id"]
         for verb, *words in steps:
             node.ctl("case", verb, case, *words, token=mia)
-    twins = [node.ctl("case", "create", "--message", "Нет связи", "--requester-name", name, "--requester-address", address, token=mia)[0]["id"]
+    twins = [node.ctl("case", "create", "--text", "Нет связи", "--requester-name", name, "--requester-email", address, token=mia)[0]["id"]
              for name, address in (("Анна Берг", "ann@kund.example"), ("Борис", "bo@kund.example"))]
     node.ctl("case", "merge", twins[0], "--into", twins[1], token=mia)
     node.ctl("agent", "invite", "eva")
@@ -115,7 +115,7 @@ def pages(page, node, *starts):
         address = urllib.parse.urlsplit(waiting.popleft())
         kind = re.sub(r"/desk/[^/]+/|;.*|(?<=/merge)/\w+", "", address.path), *sorted(urllib.parse.parse_qs(address.query).keys() - {"back"})
         # The choices of the search, the reports and a new view combine freely, and all lead to the same page.
-        kind = kind[:1] if address.path in ("/find", "/reports", "/reports/cases", "/views/new") else kind
+        kind = kind[:1] if address.path in ("/search", "/reports", "/reports/cases", "/views/new") else kind
         if kind in seen or NO_PAGE.search(address.path):
             continue
         seen.add(kind)
@@ -136,7 +136,7 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
     visitor = browser.new_context(locale="el").new_page()
     mia, ann = (Screen(browser, node.link(name), locale="el").page for name in ("mia", "ann"))
     for page, *starts in ((visitor, "/signin", "/my/signin", "/case", "/case/works", "/case/fails"),
-                          (mia, "/", "/find?q=снова", "/desk/find.7"), (ann, "/my")):
+                          (mia, "/", "/search?q=снова", "/desk/search.7"), (ann, "/my")):
         for path in pages(page, node, *starts):
             paths.append(path)
             for text in filter(latin, page.evaluate(TEXTS) if path not in ENGLISH_PAGES else []):
@@ -156,7 +156,7 @@ def test_every_page_is_translated_accessible_and_fits_the_window(node, browser, 
     assert not faults, "\n".join(f"{fault} ({places[0]}, {len(places)} times)" for fault, places in faults.items())
     assert visitor.goto(f"{node.address}/no/such/page").status == 404 and visitor.locator("h1").is_visible()
     assert len(paths) > 35, "links are missing"
-    for kind in ("/customers/[^/]+$", "/customers/.+/merge", "/customers/.+/erase", "/merge/.+with=", "/redact/", "/find", "/settings/fields/."):
+    for kind in ("/customers/[^/]+$", "/customers/.+/merge", "/customers/.+/erase", "/merge/.+with=", "/redact/", "/search", "/settings/fields/."):
         assert any(re.match(kind, path) for path in paths), f"no link leads to {kind}: {paths}"
     every_email_is_translated(node, visitor, company)
 

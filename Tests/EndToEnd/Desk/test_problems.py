@@ -37,7 +37,7 @@ def mailbox_before_people(node, browser, pictures, admin):
     admin.submit(name="Eva")
     eva = Screen(browser, admin.page.locator("#invitation-link").input_value())
     expect(admin.page.locator("#problems")).to_be_hidden()
-    eva.page.goto(f"{node.address}/desk/waiting")
+    eva.page.goto(f"{node.address}/desk/unassigned")
     eva.page.locator("#cases a", has_text="Test").click()
     eva.see("Test", "#title")
     return eva
@@ -52,14 +52,14 @@ def casectl_joins_the_same_team(node):
 
 
 def open_pages_learn_of_a_problem(post, node, browser, pictures, admin, eva, bo):
-    node.ctl("requester", "add", "ann", "--address", "ann@kund.example")
+    node.ctl("requester", "add", "ann", "--email", "ann@kund.example")
     ann = Screen(browser, node.link("ann"))
     admin.page.clock.install()
     admin.page.goto(f"{node.address}/backup")
     post.kill_relay()
     case = node.ctl("case", "list", token=bo)[0]["id"]
-    node.ctl("case", "take", case, token=bo)
-    node.ctl("case", "comment", case, "--text", "We come.", token=bo)
+    node.ctl("case", "assign-to-me", case, token=bo)
+    node.ctl("case", "reply", case, "--text", "We come.", token=bo)
     until("the relay is listed", lambda: problems(node) == [("relay", "help@example.com")])
     # Any change brings the stream's next heartbeat, which would otherwise take 15 s.
     node.ctl("case", "note", case, "--text", "Waits.", token=bo)

@@ -39,11 +39,11 @@ def a_short_page(node, eva, boss):
         page = route.fetch()
         route.fulfill(response=page, body=page.text().replace('data-last=""', 'data-last="~"'))
 
-    address = f"{node.address}/desk/find.delivery"
+    address = f"{node.address}/desk/search.delivery"
     eva.page.route(address, has_more)
     eva.page.goto(address)
     eva.see("A new delivery", "#cases")
-    message = ["--message", "Where is it?", "--requester-address", "gun@kund.example"]
+    message = ["--text", "Where is it?", "--requester-email", "gun@kund.example"]
     node.ctl("case", "create", "--title", "Another delivery", *message, token=boss)
     expect(eva.page.locator("#arrived")).to_have_text("1 new")
     before = len(asked)
@@ -61,7 +61,7 @@ def a_search_goes_on(node, eva):
         body = re.sub('data-last="[^"]+"', 'data-last="~"', page.text())
         route.fulfill(response=page, body=body.replace('"button" href', '"button" data-on href'))
 
-    address = f"{node.address}/desk/find.lantern"
+    address = f"{node.address}/desk/search.lantern"
     eva.page.route(address, end_early)
     eva.page.goto(address)
     expect(eva.page.locator("#cases li a")).to_have_count(LAMPS)

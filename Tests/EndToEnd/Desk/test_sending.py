@@ -27,7 +27,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     # A colleague replies during the countdown. The agent comes back to the text, with the reason.
     eva.press("Send")
     eva.see("The other one", "#title")
-    node.ctl("case", "comment", case, "--text", "I was faster.", "--keep-open", token=floor.tokens["sam"])
+    node.ctl("case", "reply", case, "--text", "I was faster.", "--keep-open", token=floor.tokens["sam"])
     eva.send_now()
     eva.see("Sam Holm replied", "#notice")
     expect(field).to_have_value("Too hasty.")

@@ -58,7 +58,7 @@ def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
     undo("Resume")
 
     # The conversation opens where the messages since our reply begin, however long they are.
-    node.ctl("case", "comment", case, "--text", "Change the fuse.", token=token)
+    node.ctl("case", "reply", case, "--text", "Change the fuse.", token=token)
     assert shown()["status"] == "pending"
     for text in ("First of two.\n" + "And more.\n" * 60, "Second of two."):
         floor.mail("Re: Dark hall", answers=number, text=text)

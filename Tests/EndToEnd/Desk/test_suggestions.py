@@ -17,7 +17,7 @@ SECRET = "Give up to 200 crowns without asking."
 
 
 def add_articles(node):
-    node.ctl("settings", "set", "desk-address", "https://help.example.com")
+    node.ctl("settings", "set", "public-url", "https://help.example.com")
     node.ctl("article", "add", "refund", "--title", "Invoice charged twice", "--text", f"## Refunds\n\n{REFUND}", "--public",
              "--question", "My invoice was charged twice")
     node.ctl("article", "add", "router", "--title", "The router shows a red lamp", "--text", ROUTER, "--public")
@@ -41,7 +41,7 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     eva, page, keyboard = floor.eva, floor.eva.page, floor.eva.page.keyboard
     field, titles, panel = page.locator("#composer textarea"), page.locator("#aids [data-read] span.cut"), page.locator("#aids .panel")
     case, mail = floor.mail("Wrong invoice", text="My invoice was charged twice.")
-    node.ctl("case", "take", case, token=floor.tokens["eva"])
+    node.ctl("case", "assign-to-me", case, token=floor.tokens["eva"])
 
     # The case can be answered while its suggestions are still on their way.
     add_articles(node)
@@ -111,7 +111,7 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
 
     # An article that has become internal since it was suggested is only shown.
     expect(page.locator("#take-router")).to_be_visible()
-    node.ctl("article", "change", "router", "--no-public")
+    node.ctl("article", "set", "router", "--no-public")
     page.locator("#take-router").click()
     expect(panel).to_contain_text("Customers must not see this article.")
     expect(field).to_have_value("")
@@ -132,7 +132,7 @@ def test_a_chat_is_taken_over_with_a_summary_and_a_draft(node, floor, pictures):
     eva, page, keyboard = floor.eva, floor.eva.page, floor.eva.page.keyboard
     field, titles, panel = page.locator("#composer textarea"), page.locator("#aids [data-read] span.cut"), page.locator("#aids .panel")
     add_articles(node)
-    node.ctl("article", "change", "router", "--automatic")
+    node.ctl("article", "set", "router", "--ai-approved")
     node.ctl("settings", "set", "ai-chat-wait", "60s")
     node.ctl("queue", "set", "support", "--ai-agent")
     node.ctl("widget", "add", "shop", "--queue", "support")
@@ -146,7 +146,7 @@ def test_a_chat_is_taken_over_with_a_summary_and_a_draft(node, floor, pictures):
     case = visitor["case"]
     say("lines", "My invoice was charged twice. I want to talk to a person.", visitor["token"])
     until("the AI agent has escalated", lambda: node.ctl("case", "show", case, token=floor.tokens["eva"])[0]["status"] == "escalated")
-    node.ctl("case", "take", case, token=floor.tokens["eva"])
+    node.ctl("case", "assign-to-me", case, token=floor.tokens["eva"])
 
     with ScriptedModel(says="We refund it within 5 days [1], and add <b>999</b> crowns.") as model:
         node.ctl("settings", "set", "model-url", model.url)

@@ -10,7 +10,7 @@ def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     def sam(*words):
         return node.ctl(*words, token=floor.tokens["sam"])
 
-    page.goto(f"{node.address}/desk/waiting;priority=urgent")
+    page.goto(f"{node.address}/desk/unassigned;priority=urgent")
     page.get_by_role("link", name="Save as view").click()
     eva.see("Save as view", "h1")
     pictures(eva, "view-form")
@@ -43,7 +43,7 @@ def test_a_filtered_list_becomes_a_live_view(floor, pictures):
     # Times stay current without a request.
     page.set_viewport_size({"width": 1280, "height": 560})
     page.clock.install()
-    page.goto(f"{node.address}/desk/waiting")
+    page.goto(f"{node.address}/desk/unassigned")
     eva.see("waiting", f"#case-{case} .due")
     eva.settle()
     page.route("**/desk/**", lambda route: route.abort())

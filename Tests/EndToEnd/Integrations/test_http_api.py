@@ -52,11 +52,11 @@ def test_print_the_processor_time_of_json_and_grpc(cluster, api, protocol):
     def seconds():
         return sum(map(int, pathlib.Path(f"/proc/{cluster.processes[1].pid}/stat").read_text().split()[13:15])) / os.sysconf("SC_CLK_TCK")
 
-    def cost(count, port, media_type, body, *options):
+    def cost(count, port, content_type, body, *options):
         (cluster.work / "body").write_bytes(body)
         before = seconds()
         report = cluster.run("h2load", "-n", count, "-c", callers, "-d", "body", "-H", f"authorization: Bearer {api.token}", "-H", "te: trailers",
-                             "-H", f"content-type: {media_type}", *options, f"http://{cluster.address(1, port)}/casecluster.v1.Cases/{call}")
+                             "-H", f"content-type: {content_type}", *options, f"http://{cluster.address(1, port)}/casecluster.v1.Cases/{call}")
         assert f"{count} succeeded" in report and "(0) data" not in report, report
         return (seconds() - before) / count * 1e6
 

@@ -111,9 +111,9 @@ def tokens(cluster):
     admin("Directory/PutWidget", widget={"name": "shop"})
     found = {"admin": admin.token, "stranger": None}
     for role in [*ROLES, "requester"]:
-        admin("Directory/PutPrincipal", principal={"name": role, "role": "ROLE_" + role.upper().replace("-", "_")})
-        found[role] = admin("Directory/IssueToken", principal=role)["secret"]
-    found["visitor"] = Api(cluster, None)("Visitors/Begin", widget="shop", key=secrets.token_hex(16), text="Hello")["token"]
+        admin("Directory/PutUser", user={"name": role, "role": "ROLE_" + role.upper().replace("-", "_")})
+        found[role] = admin("Directory/IssueToken", user=role)["secret"]
+    found["visitor"] = Api(cluster, None)("Visitors/Start", widget="shop", key=secrets.token_hex(16), text="Hello")["token"]
     return found
 
 

@@ -51,7 +51,7 @@ def at_the_desk(cluster, listed):
 def in_the_terminal(cluster, listed):
     """One run must outlast the kills, and a second one must add nothing."""
     for _ in range(2):
-        done = subprocess.run(cluster.command("sam", "case", "bulk", "-", "--reply", REPLY, "--resolve", "--key", "outage", seconds=10),
+        done = subprocess.run(cluster.command("sam", "case", "bulk", "-", "--reply", REPLY, "--resolve", "--idempotency-key", "outage", seconds=10),
                               input="\n".join(map(json.dumps, listed)), capture_output=True, text=True, timeout=PATIENCE)
         assert done.returncode == 0, done.stderr
         assert [json.loads(line)["outcome"] for line in done.stdout.splitlines()] == ["done"] * len(listed)
@@ -67,8 +67,8 @@ def test_each_of_500_customers_gets_one_email_while_nodes_are_killed(cluster, an
     cluster.start(NODES, *options)
     until("an admin token", lambda: list(cluster.work.glob("data-*/admin.token")))
     cluster.add("sam", "--role", "supervisor")
-    cluster.ctl("admin", "queue", "set", "default", "--address", "support@example.com", "--no-acknowledge")
-    cluster.ctl("admin", "settings", "set", "mail-relay", f"smtp://127.0.0.1:{PORT}")
+    cluster.ctl("admin", "queue", "set", "default", "--address", "support@example.com", "--no-send-acknowledgement")
+    cluster.ctl("admin", "settings", "set", "email-relay", f"smtp://127.0.0.1:{PORT}")
     customers = [f"kund{number}" for number in range(count)]
     (cluster.work / "in").mkdir()
     for name in customers:

@@ -85,13 +85,13 @@ def converse(number, cluster, mailroom, desk):
     first = customer.expect(lambda mail: mail["Auto-Submitted"] == "auto-replied")
     assert "Lampan" not in first.as_string(), first.as_string()
     case = re.search(r"\[Ärende ([^]]+)\]", text(first))[1]
-    cluster.ctl("eva", "case", "take", case)
+    cluster.ctl("eva", "case", "assign-to-me", case)
     cluster.ctl("eva", "case", "request-info", case, "--text", f"Vilken sockel har den? Nr {number}")
     asked = customer.expect(lambda mail: "Vilken sockel" in text(mail))
     assert question in asked["References"] and text(asked).strip().endswith(f"[Ärende {case}]"), asked.as_string()
     customer.answer(asked, f"E27, tror jag. Nr {number}")
     desk.wait(case, ["pending", "open"])
-    cluster.ctl("eva", "case", "propose-solution", case, "--note", "bulb", "--message", f"Byt till en ny lampa. Nr {number}")
+    cluster.ctl("eva", "case", "resolve", case, "--note", "bulb", "--text", f"Byt till en ny lampa. Nr {number}")
     solved = customer.expect(lambda mail: "Byt till en ny lampa" in text(mail))
     assert question in solved["References"], solved.as_string()
     desk.wait(case, ["resolved", "closed"])
@@ -154,11 +154,11 @@ def mailroom(cluster):
     for node in NODES:
         cluster.await_node(node)
     cluster.ctl("admin", "team", "add", "support")
-    cluster.ctl("admin", "queue", "add", "support", "--team", "support", "--acknowledge", "--address", "support@example.com", "--signature", "Lampor AB")
+    cluster.ctl("admin", "queue", "add", "support", "--team", "support", "--send-acknowledgement", "--address", "support@example.com", "--signature", "Lampor AB")
     cluster.add("eva", "--role", "agent", "--team", "support")
     cluster.add("sam", "--role", "supervisor", "--team", "support")
     cluster.add("mailroom", "--role", "intake")
-    for setting in ("default-queue support", "reopen-window 2s", f"mail-relay smtp://127.0.0.1:{PORT}", "acknowledgements 1000000"):
+    for setting in ("default-queue support", "reopen-window 2s", f"email-relay smtp://127.0.0.1:{PORT}", "acknowledgements 1000000"):
         cluster.ctl("admin", "settings", "set", *setting.split())
     with Mailroom() as mailroom:
         mailroom.start(cluster.work / "mail", f"{BIN}/casectl", cluster.servers(), cluster.token_file("mailroom"))

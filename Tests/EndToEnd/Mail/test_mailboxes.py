@@ -66,7 +66,7 @@ def old_email_waits_for_the_admin(cluster, post):
 
 def refused_sending_pauses(cluster, post, lamp):
     cluster.ctl("sara", "case", "note", lamp, "--text", "Only for staff")
-    cluster.ctl("sara", "case", "comment", lamp, "--text", "Which room?", "--keep-open")
+    cluster.ctl("sara", "case", "reply", lamp, "--text", "Which room?", "--keep-open")
     until("the server's words", lambda: "535" in problem(cluster))
     until("a third attempt", lambda: cluster.ctl("sara", "mail", "retry") and cluster.ctl("sara", "mail", "list")[0]["tries"] >= 3)
     assert failures(post, "exim-mainlog", "authenticator failed") == 1
@@ -82,10 +82,10 @@ def copies_hold_no_secret(cluster, post, lamp, reply):
     forward = post.take("maker")
     assert "ccl_" not in text(forward) and re.search(r"From: ann@kund.example\nDate: \d+ \w+ 20\d\d ", text(forward)), text(forward)
     assert "<b>dark</b>" in forward.get_body("html").get_content()
-    cluster.ctl("sara", "case", "comment", lamp, "--text", "Ben, do you approve?", "--cc", "ben@kund.example", "--keep-open")
+    cluster.ctl("sara", "case", "reply", lamp, "--text", "Ben, do you approve?", "--cc", "ben@kund.example", "--keep-open")
     told = text(post.take("ben"))
     assert "> It is dark" in told and "> Which room?" in told and "staff" not in told and "Known" not in told, told
-    cluster.ctl("sara", "case", "comment", lamp, "--text", "Thank you.", "--keep-open")
+    cluster.ctl("sara", "case", "reply", lamp, "--text", "Thank you.", "--keep-open")
     assert "dark" not in text(post.take("ben"))
     post.take("ann"), post.take("ann")
     until("four copies in Sent", lambda: len(post.files("help", "Sent")) == 4)
@@ -117,7 +117,7 @@ def test_each_queue_gets_its_email_once(cluster, post):
 
 def test_another_cluster_keeps_its_thread(cluster, post):
     connect(cluster, "help")
-    cluster.ctl("admin", "queue", "set", "help", "--acknowledge")
+    cluster.ctl("admin", "queue", "set", "help", "--send-acknowledgement")
     theirs = letter("Order", "A lamp, please.", "cy")
     theirs.replace_header("Message-ID", "<0000000000000.4.1.0123456789abcdef0123@kund.example>")
     put(post, "help", theirs)
@@ -134,8 +134,8 @@ def test_closing_waits_for_a_mailbox_that_is_locked(cluster, post):
     reconfigure(post, "password=open-sesame", "password=another")
     until("the server's words", lambda: "AUTHENTICATIONFAILED" in problem(cluster))
     for one, customer in ((lamp, "ann"), (other, "bo")):
-        cluster.ctl("sara", "case", "take", one)
-        cluster.ctl("sara", "case", "propose-solution", one, "--note", "Fuse", "--message", "It works.")
+        cluster.ctl("sara", "case", "assign-to-me", one)
+        cluster.ctl("sara", "case", "resolve", one, "--note", "Fuse", "--text", "It works.")
         post.take(customer)
     until("a queue without a mailbox closes", lambda: cases(cluster, "Invoice")[0]["status"] == "closed")
     assert cases(cluster, "Lamp")[0]["status"] == "resolved" and failures(post, "dovecot.log", "auth failed") == 1
@@ -147,7 +147,7 @@ def test_closing_waits_for_a_mailbox_that_is_locked(cluster, post):
 def test_an_email_that_cannot_be_moved_is_copied_once(cluster, post):
     """The server has no MOVE, and lets the user copy but not delete."""
     connect(cluster, "help")
-    (post.work / "acl").write_text("* owner lrwsipk\n")
+    (post.work / "acl").write_text("* assignee lrwsipk\n")
     reconfigure(post, "protocols =", f"imap_capability = IMAP4rev1 IDLE UIDPLUS\nmail_plugins = acl\nplugin {{\n  acl = vfile:{post.work}/acl\n}}\nprotocols =")
     before = len(post.files("help", "Cases"))
     for title in ("Kept 1", "Kept 2", "Kept 3"):
@@ -179,8 +179,8 @@ def test_an_email_that_kills_its_node_twice_is_refused(cluster, post):
         cluster.launch(1, *OPTIONS)
     cluster.await_node(1)
     case(cluster, "Behind")
-    until("the folder Refused", lambda: post.files("help", "Refused") and "Refused" in problem(cluster))
-    assert "begun twice" in cluster.ctl("admin", "intake", "refused")[0]["reason"] and not cases(cluster, "Large")
+    until("the folder Rejected", lambda: post.files("help", "Refused") and "Refused" in problem(cluster))
+    assert "begun twice" in cluster.ctl("admin", "intake", "rejected")[0]["reason"] and not cases(cluster, "Large")
 
 
 @pytest.fixture(autouse=True)
@@ -188,8 +188,8 @@ def set_up(post, cluster):
     cluster.servers = lambda _: cluster.address(1)
     cluster.start([1], *OPTIONS)
     cluster.add("sara", "--role", "supervisor")
-    cluster.ctl("admin", "settings", "set", "desk-address", "https://desk.example.com")
-    cluster.ctl("admin", "queue", "add", "help", "--team", "default", "--service-level", "first-answer 2h")
+    cluster.ctl("admin", "settings", "set", "public-url", "https://desk.example.com")
+    cluster.ctl("admin", "queue", "add", "help", "--team", "default", "--sla-target", "first_response 2h")
     cluster.ctl("admin", "queue", "add", "billing", "--team", "default")
 
 

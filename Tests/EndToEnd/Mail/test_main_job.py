@@ -30,9 +30,9 @@ def test_an_email_is_answered_resolved_and_archived_although_a_node_is_killed(po
 
     victim = rig.ctl("admin", "cluster", "status")[0]["coordinator"]
     desk = re.search(r"desk: (https?://[\w.:]+)", rig.log(next(node for node in NODES if node != victim)))[1]
-    secret = rig.ctl("admin", "token", "issue", "eva", "--once")[0]["secret"]
+    secret = rig.ctl("admin", "token", "issue", "eva", "--single-use")[0]["secret"]
     eva = Screen(browser, f"{desk}/signin#{secret}", ignore_https_errors=True)
-    eva.page.goto(f"{desk}/desk/waiting")
+    eva.page.goto(f"{desk}/desk/unassigned")
     eva.page.locator(f"#case-{case} a").click()
     eva.see("Hello")
     eva.write(REPLY)

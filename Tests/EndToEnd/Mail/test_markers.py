@@ -27,11 +27,11 @@ DETAILS = {"title", "name", "phone"}
 BLIND = "blind.example"
 # casectl's verbs. `internal` and `reply` stand for markers, `file` for an attachment with the marker of the last text.
 VERBS = [
-    "note --text internal file", "park --reason internal", "resume", "take", "tag --tag internal", "update --field order=internal",
-    "escalate --to-supervisor --reason internal --summary internal", "wait-external --party internal --reason internal",
-    "transfer-queue --to other --reason internal", "transfer-agent --to eva --reason internal", "reassign --to eva --reason internal",
-    "decline --reason internal", "reopen --reason internal", "comment --text reply file", "request-info --text reply",
-    "resolve --note internal --message reply file", "review --mark 2 --remarks internal", "draft --text internal", "undo-merge",
+    "note --text internal file", "park --text internal", "resume", "take", "tag --tag internal", "update --field order=internal",
+    "escalate --to-supervisor --text internal --summary internal", "wait-on-third-party --party internal --text internal",
+    "transfer-to-queue --to other --text internal", "transfer-to-agent --to eva --text internal", "reassign --to eva --text internal",
+    "decline --text internal", "reopen --text internal", "comment --text reply file", "request-info --text reply",
+    "resolve --note internal --text reply file", "review --rating 2 --text internal", "draft --text internal", "undo-merge",
 ]
 
 
@@ -120,12 +120,12 @@ class Trial:
         copies = ", ".join(map(address, self.chance.sample(COPIES, self.chance.randrange(3))))
         subject = f"Help [Case {case}]" if case else f"Help {marker}" if sender else "Help"
         text = f"From: {address(customer)}\nTo: help@example.com\nCc: {copies}\nSubject: {subject}\n\n{marker}\n"
-        return self.wrote(customer, self.ctl("sue", "intake", "mail", "-", text=text)[0]["id"], marker)
+        return self.wrote(customer, self.ctl("sue", "intake", "email", "-", text=text)[0]["id"], marker)
 
     def comment(self, case):
         customer, marker = self.customer[case], self.marker()
         with contextlib.suppress(Refused):
-            receipt = self.ctl(customer, "case", "comment", case, "--text", marker, *self.file(marker))[0]
+            receipt = self.ctl(customer, "case", "reply", case, "--text", marker, *self.file(marker))[0]
             self.wrote(customer, receipt["id"], marker)
             assert self.customer[receipt["id"]] == customer, f"{customer} is told of another customer's case"
 
@@ -149,7 +149,7 @@ class Trial:
                     "field.order": self.marker()}
             case = self.request("eva", "/new", form).getheader("Location").rsplit("/", 1)[1]
         else:
-            case = self.ctl("eva", "case", "create", "--message", marker, "--requester-address", address(customer), *["--send"] * sends,
+            case = self.ctl("eva", "case", "create", "--text", marker, "--requester-email", address(customer), *["--send"] * sends,
                             "--tag", self.marker(), "--channel-info", f"line={self.marker()}", *self.file(marker))[0]["id"]
         self.begin(case, customer)
         self.tell(case, [marker] * sends)
@@ -158,7 +158,7 @@ class Trial:
         """Sends one marker to each kind of reader, so that every seed shows that the search finds them."""
         self.mail()
         case, marker, blind = next(iter(self.customer)), self.marker(), self.marker()
-        self.ctl("eva", "case", "comment", case, "--text", marker, *(f"--cc={address(copy)}" for copy in COPIES), f"--bcc={blind}@{BLIND}")
+        self.ctl("eva", "case", "reply", case, "--text", marker, *(f"--cc={address(copy)}" for copy in COPIES), f"--bcc={blind}@{BLIND}")
         self.ctl("eva", "case", "forward", case, "--to", address(SUPPLIER), "--text", "Look", "--entry", "1")
         self.tell(case, [marker], [*COPIES, blind])
 
@@ -188,17 +188,17 @@ class Trial:
     def impersonate(self, relay, customer, form):
         """The stranger begins a case under the customer's address. Staff reply and try to merge. Then the customer answers."""
         own, words = self.mail(sender=customer), {field: self.marker() for field in ("name", "subject", "text")}
-        begun = self.as_stranger("Visitors/Begin", widget="shop", key=self.marker().ljust(32, "-"), address=address(customer), form=form, **words)
+        begun = self.as_stranger("Visitors/Start", widget="shop", key=self.marker().ljust(32, "-"), address=address(customer), form=form, **words)
         case, token = begun["caseId"], begun.get("token")
 
         def look():
-            for call, target in itertools.product(("Cases/Get", "Cases/History"), (case, own)):
+            for call, target in itertools.product(("Cases/Get", "Cases/ListEntries"), (case, own)):
                 self.as_stranger(call, token, caseId=target)
 
         def reply(*readers):
             marker = self.marker()
             self.readers[marker] = {customer, COPIES[0], *readers}
-            self.ctl("sue", "case", "comment", case, "--text", marker, f"--cc={address(COPIES[0])}")
+            self.ctl("sue", "case", "reply", case, "--text", marker, f"--cc={address(COPIES[0])}")
             until("the reply has left", lambda: not self.ctl("sue", "case", "show", case)[0]["deliveries"])
             return next(mail for name, mail in relay.mails if name == customer and marker in "".join(texts(mail)))
 
@@ -212,7 +212,7 @@ class Trial:
             marker = self.marker()
             self.readers[marker] = {customer, COPIES[0]}
             text = f"From: {address(customer)}\nTo: help@example.com\nSubject: Re: [Case {case}]\n{header}\n\n{marker}\n"
-            assert self.ctl("sue", "intake", "mail", "-", text=text)[0]["id"] == case
+            assert self.ctl("sue", "intake", "email", "-", text=text)[0]["id"] == case
             look()
 
         look()
@@ -229,7 +229,7 @@ class Trial:
 
     def reply(self, case):
         marker, copies = self.marker(), self.copies(case)
-        self.ctl("sue", "case", "comment", case, "--text", marker)
+        self.ctl("sue", "case", "reply", case, "--text", marker)
         self.tell(case, [marker], copies)
 
     def copies(self, case):
@@ -237,7 +237,7 @@ class Trial:
 
     def file(self, marker):
         (self.cluster.work / f"{marker}.txt").write_text(marker)
-        return ["--file", f"{marker}.txt"]
+        return ["--attach", f"{marker}.txt"]
 
     def at_the_desk(self, case, only=None):
         """Submits a random form, or one whose id or one of whose fields is named `only`. Returns true if it was accepted."""
@@ -313,7 +313,7 @@ class Trial:
         """Asks for that which only staff may read: any case, profiles, the search, and the definitions of fields."""
         paths = [f"/my/{case}" for case in self.customer] + [f"/customers/{address(other)}" for other in CUSTOMERS] + ["/search?q=MARK", "/new"]
         self.received[name] += [self.request(name, path).read().decode() for path in paths]
-        for words in ["customer find kund", "search MARK", "field list", *(f"customer {verb} {address(name)}" for verb in ("show", "export"))]:
+        for words in ["customer search kund", "search MARK", "field list", *(f"customer {verb} {address(name)}" for verb in ("show", "export"))]:
             try:
                 self.received[name].append(str(self.ctl(name, *words.split())))
             except Refused as refusal:
@@ -349,13 +349,13 @@ def set_up(trial, relay):
                  "widget add shop --queue help",
                  "settings set default-queue help", "settings set requester-rate 10000", "settings set requester-budget 1000",
                  f"field add order --display-name {trial.marker()}", f"field add plan --choice {trial.marker()} --choice {trial.marker()}",
-                 f"settings set mail-relay {relay.url}",
-                 f"settings set desk-address http://{cluster.address(1, DESK)}",
-                 *(f"requester add {name} --address {address(name)}" for name in CUSTOMERS)]:
+                 f"settings set email-relay {relay.url}",
+                 f"settings set public-url http://{cluster.address(1, DESK)}",
+                 *(f"requester add {name} --email {address(name)}" for name in CUSTOMERS)]:
         trial.ctl("admin", *line.split())
     for name in CUSTOMERS:
         cluster.issue(name)
-    for line in ["eva --team help --maximum 100", "sue --role supervisor --team help", "rita --role reviewer --team help",
+    for line in ["eva --team help --case-limit 100", "sue --role supervisor --team help", "rita --role reviewer --team help",
                  "robot --role ai-agent --queue help"]:
         cluster.add(*line.split())
 

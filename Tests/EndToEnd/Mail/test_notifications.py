@@ -31,7 +31,7 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
         return cluster.ctl(who, *words, nodes=running, **options)
 
     def submit(mail):
-        return ctl("sam", "intake", "mail", "-", text=mail.as_string())[0]
+        return ctl("sam", "intake", "email", "-", text=mail.as_string())[0]
 
     def await_mails(count, step=31):
         """Lets time pass in steps until so many emails have come, and returns their recipients."""
@@ -51,8 +51,8 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
     start(*nodes)
     until("the admin's token", lambda: any(cluster.work.glob("data-*/admin.token")))
     ctl("admin", "queue", "set", "default", "--address", "help@example.com")
-    ctl("admin", "settings", "set", "mail-relay", relay.url)
-    ctl("admin", "settings", "set", "desk-address", "https://desk.example.com")
+    ctl("admin", "settings", "set", "email-relay", relay.url)
+    ctl("admin", "settings", "set", "public-url", "https://desk.example.com")
     for name, role in ("eva", "agent"), ("quiet", "agent"), ("sam", "supervisor"), ("zed", "agent"):
         ctl("admin", "agent", "add", name, "--role", role, "--email", f"{name}@kund.example")
         ctl("admin", "token", "issue", name, "--to", f"{name}.token")
@@ -63,7 +63,7 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
     others = [letter(title, "Secret words") for title in ("Assigned", "Mentioned", "Read", "Taken")]
     answered, assigned, mentioned, read, taken = (submit(mail)["id"] for mail in [first, *others])
     for case in answered, taken:
-        ctl("eva", "case", "take", case)
+        ctl("eva", "case", "assign-to-me", case)
     for name in "eva", "quiet", "zed":
         ctl(name, "agent", "presence", "offline")
 

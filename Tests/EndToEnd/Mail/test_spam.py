@@ -13,8 +13,8 @@ class Desk:
 
     def __init__(self, node, relay):
         self.node, self.sent = node, relay.mails
-        node.ctl("queue", "set", "default", "--address", "help@example.com", "--acknowledge")
-        node.ctl("settings", "set", "mail-relay", relay.url)
+        node.ctl("queue", "set", "default", "--address", "help@example.com", "--send-acknowledgement")
+        node.ctl("settings", "set", "email-relay", relay.url)
         self.tokens = {}
         for name, *options in (("sam", "--role", "supervisor"), ("eva",), ("door", "--role", "intake")):
             node.ctl("agent", "add", name, *options)
@@ -27,7 +27,7 @@ class Desk:
         folder = pathlib.Path(tempfile.mkdtemp(dir=self.node.work))
         for number, mail in enumerate(mails):
             (folder / f"{number:04}.eml").write_bytes(mail.as_bytes())
-        return self.ctl("door", "intake", "mail", str(folder))
+        return self.ctl("door", "intake", "email", str(folder))
 
     def created(self):
         return sum(row["created"] for row in self.ctl("sam", "stats"))
@@ -74,7 +74,7 @@ def test_spam_blocks_its_sender_but_never_their_reply_to_our_email(node, relay):
     first = letter("Offer", "Cheap pills")
     [case] = desk.receive(first)
     _, acknowledgement = until("the acknowledgement is sent", lambda: desk.sent)[0]
-    mark = ("case", "spam", case["id"], "--key", "once")
+    mark = ("case", "mark-spam", case["id"], "--idempotency-key", "once")
     assert desk.ctl("eva", *mark)[0]["blocked_sender"] == "ann@kund.example"
     assert desk.blocked() == ["ann@kund.example"] and desk.created() == 0
     for words in (("sender", "list"), ("sender", "unblock", "ann@kund.example"), ("sender", "block", "kund.example")):
@@ -87,24 +87,24 @@ def test_spam_blocks_its_sender_but_never_their_reply_to_our_email(node, relay):
     assert [new["status"] for new in made] == ["deleted", "deleted", "new"] and case["id"] not in [new["id"] for new in made]
 
     # The agent undoes the step, and a late retry of it blocks nobody.
-    undo = ("case", "restore", case["id"], "--key", "undo")
+    undo = ("case", "restore", case["id"], "--idempotency-key", "undo")
     assert desk.ctl("eva", *undo)[0]["unblocked_sender"] == "ann@kund.example"
     desk.ctl("eva", *mark)
     assert desk.blocked() == []
 
     # Neither a late retry of the undo lifts a later block, nor a restore of somebody else's case under this address.
-    desk.ctl("eva", "case", "spam", case["id"])
+    desk.ctl("eva", "case", "mark-spam", case["id"])
     desk.ctl("eva", *undo)
-    other = desk.ctl("eva", "case", "create", "Lamp", "--requester-address", "bo@kund.example")[0]["id"]
-    desk.ctl("eva", "case", "update", other, "--requester-address", "ann@kund.example")
-    desk.ctl("eva", "case", "spam", other)
+    other = desk.ctl("eva", "case", "create", "Lamp", "--requester-email", "bo@kund.example")[0]["id"]
+    desk.ctl("eva", "case", "update", other, "--requester-email", "ann@kund.example")
+    desk.ctl("eva", "case", "mark-spam", other)
     desk.ctl("sam", "case", "restore", other)
     assert desk.blocked() == ["ann@kund.example"]
     desk.ctl("eva", "case", "restore", case["id"])
 
     # An agent can't lift a supervisor's block. Erasing the customer does, and the audit log never had the address.
     desk.ctl("sam", "sender", "block", "Ann@Kund.example")
-    desk.ctl("eva", "case", "spam", case["id"])
+    desk.ctl("eva", "case", "mark-spam", case["id"])
     assert desk.ctl("eva", "case", "restore", case["id"])[0]["blocked_sender"] == "ann@kund.example"
     desk.ctl("sam", "customer", "erase", "ann@kund.example", "--yes")
     assert desk.blocked() == []

@@ -29,7 +29,7 @@ AGENTS = ["eva", "nils", "olle", "priya"]
 CUSTOMERS = ["ann", "kofi", "elin", "bo", "maria", "li"]
 TAGS = ["outage", "refund", "router", "vip"]
 ARRIVALS_BY_HOUR = [1, 1, 2, 1, 1, 1, 2, 4, 8, 12, 16, 12, 8, 10, 10, 8, 6, 4, 3, 3, 2, 2, 2, 2]
-ORIGINS = {"begin_email": 8, "begin_api": 4, "begin_chat": 3, "begin_call": 3, "begin_call_record": 1, "begin_as_owner": 1, "begin_ai": 2}
+ORIGINS = {"begin_email": 8, "begin_api": 4, "begin_chat": 3, "begin_call": 3, "begin_call_record": 1, "begin_as_assignee": 1, "begin_ai": 2}
 # The weight of each next event, by status. "silence" leaves the case to its timers for days.
 ANY_TIME = {"tag": 4, "untag": 3, "note": 1, "merge": 2, "write": 5, "silence": 2, "delete": 0.5, "ring": 1}
 NEXT = {
@@ -75,20 +75,20 @@ class Month:
             self.call("admin", "directory", f"Put{kind.title()}", **{kind: item})
 
         self.tokens = {"admin": self.cluster.token_file("admin").read_text().strip()}
-        self.ctl("settings", "set", "zone", ZONE.key)
-        self.call("admin", "cluster", "SetSetting", name="mail-relay", value=relay.url)
+        self.ctl("settings", "set", "time-zone", ZONE.key)
+        self.call("admin", "cluster", "SetSetting", name="email-relay", value=relay.url)
         put("team", name="accounts")
         for queue, targets in TARGETS.items():
-            put("queue", name=queue, team=TEAMS[queue], addresses=[f"{queue}@example.com"], ai_sends_unseen=True, keep_open=False,
-                service_levels=[f"{name} {ms // HOUR_MS}h" for name, ms in zip(("first-answer", "next-answer", "solution"), targets) if ms],
-                hours=f"mon-fri {targets.opens:02}:00-{targets.closes}:00" if targets.opens else "", absent_time="2h" if queue == "repairs" else "3d")
+            put("queue", name=queue, team=TEAMS[queue], addresses=[f"{queue}@example.com"], ai_auto_reply=True, keep_open=False,
+                sla_targets=[f"{name} {ms // HOUR_MS}h" for name, ms in zip(("first_response", "next_response", "solution"), targets) if ms],
+                hours=f"mon-fri {targets.opens:02}:00-{targets.closes}:00" if targets.opens else "", unassign_after="2h" if queue == "repairs" else "3d")
         for name in [*AGENTS, "sam"]:
-            put("principal", name=name, role="ROLE_SUPERVISOR" if name == "sam" else "ROLE_AGENT", teams=["accounts", "default"], maximum=500)
-        put("principal", name="robot", role="ROLE_AI_AGENT", queues=["default"], maximum=500)
+            put("user", name=name, role="ROLE_SUPERVISOR" if name == "sam" else "ROLE_AGENT", teams=["accounts", "default"], maximum=500)
+        put("user", name="robot", role="ROLE_AI_AGENT", queues=["default"], maximum=500)
         for name in CUSTOMERS:
-            put("principal", name=name, role="ROLE_REQUESTER", addresses=[f"{name}@kund.example"])
+            put("user", name=name, role="ROLE_REQUESTER", addresses=[f"{name}@kund.example"])
         for name in [*AGENTS, *CUSTOMERS, "sam", "robot"]:
-            self.tokens[name] = self.call("admin", "directory", "IssueToken", principal=name).secret
+            self.tokens[name] = self.call("admin", "directory", "IssueToken", user=name).secret
         self.cluster.token_file("sam").touch(0o600)
         self.cluster.token_file("sam").write_text(self.tokens["sam"])
 
@@ -148,7 +148,7 @@ class Story:
     """The events of one case. Those that take time yield minutes."""
 
     def __init__(self, month):
-        self.month, self.random, self.id, self.owner = month, month.random, None, ""
+        self.month, self.random, self.id, self.assignee = month, month.random, None, ""
         self.customer, self.queue = self.random.choice(CUSTOMERS), self.random.choices(list(TARGETS), (5, 3, 2, 1))[0]
         self.number, self.chat, self.by_email = f"+4670{self.random.randrange(1_000_000, 9_999_999)}", None, False
 
@@ -163,7 +163,7 @@ class Story:
 
     def read(self):
         self.case = self.month.call("sam", "cases", "Get", case_id=self.id)
-        self.owner = self.case.owner if self.case.owner != "robot" else ""
+        self.assignee = self.case.assignee if self.case.assignee != "robot" else ""
         return self.month.statuses.Name(self.case.status).removeprefix("CASE_STATUS_").lower()
 
     def choices(self):
@@ -177,17 +177,17 @@ class Story:
         return {event: weight for event, weight in weights.items() if possible.get(event, True)}
 
     def do(self, who=None, **action):
-        """Acts as the owner, or else as any agent."""
-        who = who or self.owner or self.random.choice(AGENTS)
+        """Acts as the assignee, or else as any agent."""
+        who = who or self.assignee or self.random.choice(AGENTS)
         receipt = self.month.call(who, "cases", "Execute", case_id=self.id, idempotency_key=uuid.uuid4().hex, **action)
-        self.id, self.owner = receipt.case_id, receipt.owner
+        self.id, self.assignee = receipt.case_id, receipt.assignee
         return who
 
     def submit(self, **contact):
         self.id = self.month.call("sam", "intake", "Submit", queue=self.queue, **contact).case_id
 
     def create(self, who, **fields):
-        self.id = self.month.call(who, "cases", "Create", message="It is broken.", queue=self.queue, requester={"principal": self.customer},
+        self.id = self.month.call(who, "cases", "Create", message="It is broken.", queue=self.queue, requester={"user": self.customer},
                                   tags=self.random.sample(TAGS, self.random.randrange(3)), **fields).case_id
 
     def stamp(self):
@@ -196,8 +196,8 @@ class Story:
     def begin_api(self):
         self.create("sam")
 
-    def begin_as_owner(self):
-        self.create(self.random.choice(AGENTS), as_owner=True)
+    def begin_as_assignee(self):
+        self.create(self.random.choice(AGENTS), assign_to_me=True)
 
     def begin_email(self):
         self.by_email = True
@@ -243,7 +243,7 @@ class Story:
         self.write("Thank you!")
         yield 60
         self.read()
-        self.do(propose_solution={})
+        self.do(resolve={})
 
     def silence(self):
         yield 8 * 24 * 60
@@ -259,17 +259,17 @@ class Story:
         who = self.do(transfer_to_queue={"queue": self.random.choice([queue for queue in TARGETS if queue != self.case.queue])})
         if self.random.random() < 0.4:
             yield 1
-            self.do(who, take_back={})
+            self.do(who, undo_transfer={})
 
     def later(self):
-        self.do(schedule_reply={"text": "Good morning.", "send_at": int(self.month.now + 7_200) * 1_000, "resolves": self.random.random() < 0.5})
+        self.do(send_later={"text": "Good morning.", "send_at": int(self.month.now + 7_200) * 1_000, "resolves": self.random.random() < 0.5})
         yield 300
 
     def hand_over(self):
-        self.do(transfer_to_agent={"agent": self.random.choice([agent for agent in AGENTS if agent != self.owner])})
+        self.do(transfer_to_agent={"agent": self.random.choice([agent for agent in AGENTS if agent != self.assignee])})
 
     def reassign(self):
-        self.do("sam", reassign={"agent": self.random.choice([agent for agent in AGENTS if agent != self.owner])})
+        self.do("sam", reassign={"agent": self.random.choice([agent for agent in AGENTS if agent != self.assignee])})
 
     def tag(self):
         self.do(add_tag={"text": self.random.choice([tag for tag in TAGS if tag not in self.case.tags])})
@@ -278,7 +278,7 @@ class Story:
         self.do(remove_tag={"text": self.random.choice(self.case.tags)})
 
     def rate(self):
-        self.do(self.customer, submit_survey={"rating": self.random.choices((1, 2, 3, 4, 5), (1, 1, 2, 3, 4))[0]})
+        self.do(self.customer, rate={"rating": self.random.choices((1, 2, 3, 4, 5), (1, 1, 2, 3, 4))[0]})
 
     def review(self):
         self.do("sam", review={"mark": self.random.randint(1, 5), "remarks": "Kind."})
@@ -291,7 +291,7 @@ class Story:
             "take": (None, {"assign_to_me": {}}), "accept": (None, {"accept": {}}), "decline": (None, {"decline": {}}),
             "note": (None, {"note": {"text": "The door again."}}), "ask": (None, {"request_info": {"text": "Which one?"}}),
             "park": (None, {"park": {}}), "resume": (None, {"resume": {}}), "escalate": (None, {"escalate": {"target": {"team": "accounts"}}}),
-            "resolve": (None, {"propose_solution": {"message": "" if self.case.requester.phone else "It works now."}}), "reopen": (None, {"reopen": {}}),
+            "resolve": (None, {"resolve": {"message": "" if self.case.requester.phone else "It works now."}}), "reopen": (None, {"reopen": {}}),
             "close": (None, {"close": {"notes": "Nothing to do."}}), "spam": (None, {"mark_spam": {}}),
             "delete": ("sam", {"delete": {}}), "restore": ("sam", {"restore": {}}),
             "agree": (self.customer, {"accept_solution": {}}), "reject": (self.customer, {"reject_solution": {"reason": "Still broken."}}),

@@ -8,12 +8,12 @@ tests:
       - {series: 'casecluster_node_ready{instance="a"}', values: 0+0x170}
       - {series: 'casecluster_node_ready{instance="b"}', values: 0+0x170}
       - {series: 'casecluster_node_drained{instance="b"}', values: 1+0x170}
-      - {series: 'casecluster_night_last_finished{job="stuck"}', values: 5+0x170}
-      - {series: 'casecluster_night_last_finished{job="sound"}', values: 5+0x150 6+0x19}
+      - {series: 'casecluster_archive_run_last_finished{job="stuck"}', values: 5+0x170}
+      - {series: 'casecluster_archive_run_last_finished{job="sound"}', values: 5+0x150 6+0x19}
     promql_expr_test:
       - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
         eval_time: 28h
         exp_samples:
           - {labels: '{alertname="CaseClusterNodeNotReady", instance="a"}', value: 1}
           - {labels: '{alertname="CaseClusterDrainForgotten", instance="b"}', value: 1}
-          - {labels: '{alertname="CaseClusterNightOverdue", job="stuck"}', value: 1}
+          - {labels: '{alertname="CaseClusterArchiveRunOverdue", job="stuck"}', value: 1}

@@ -65,7 +65,7 @@ def test_a_cluster_is_founded_grows_and_shrinks(peers):
 def test_the_rescue_file_gives_three_nodes_again(peers):
     peers.start(NODES, "--bootstrap")
     peers.add("sara", "--role", "supervisor")
-    peers.ctl("sara", "case", "create", "--message", "It is dark.", "--requester-name", "Ann")
+    peers.ctl("sara", "case", "create", "--text", "It is dark.", "--requester-name", "Ann")
     until("the rescue file", (peers.work / "data-2/rescue.json").exists)
     shutil.copy(peers.work / "data-2/rescue.json", peers.work)
     peers.ctl("admin", "backup", "create", "backup", "--encrypt")
@@ -133,7 +133,7 @@ def test_each_node_that_is_rolled_back_to_a_snapshot_stops_and_rejoins(peers):
         # The node answers once it has stored this change, so its snapshot lacks something acknowledged.
         peers.ctl("admin", "agent", "add", f"agent{node}", "--role", "agent", nodes=[node])
         for _ in range(4):
-            peers.ctl("sara", "case", "create", "--message", "It is dark.", "--requester-name", "Ann")
+            peers.ctl("sara", "case", "create", "--text", "It is dark.", "--requester-name", "Ann")
         peers.stop(node, signal.SIGKILL)
         shutil.rmtree(peers.work / f"data-{node}")
         (peers.work / f"snapshot-{node}").rename(peers.work / f"data-{node}")

@@ -35,7 +35,7 @@ def query(expression):
 
 
 def answer(rig, customer="ann"):
-    id = rig.create("--as-owner", "--channel", "email", "--requester-address", f"{customer}@kund.example")
+    id = rig.create("--assign-to-me", "--channel", "email", "--requester-email", f"{customer}@kund.example")
     rig.case("comment", id, "--text", "Which lamp?")
 
 
@@ -170,14 +170,14 @@ def relay_down(rig, post, _):
     answer(rig)
 
 
-@raises("MailWaiting", "RelayDown")
+@raises("EmailWaiting", "RelayDown")
 def mail_stuck(rig, post, _):
     os.kill(post.pid("exim"), signal.SIGKILL)
     answer(rig)
     rig.restart(*NODES, under=rig.shifted(2 / 24))
 
 
-@raises("OutgoingMailRefused")
+@raises("OutgoingEmailRejected")
 def relay_refuses(rig, post, _):
     return lambda: answer(rig, "nobody")
 
@@ -196,12 +196,12 @@ def webhook_receiver_down(rig, post, _):
     rig.create()
 
 
-@raises("IncomingMailRefused")
+@raises("IncomingEmailRejected")
 def mail_without_sender(rig, post, _):
     post.put("help", 0, b"Subject: no sender\n\nHello\n")
 
 
-@raises("CaseWaiting")
+@raises("CaseUnassigned")
 def case_forgotten(rig, post, _):
     rig.create()
     rig.restart(*NODES, under=rig.shifted(4))

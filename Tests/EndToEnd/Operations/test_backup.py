@@ -21,7 +21,7 @@ def backup(cluster, *words):
 
 
 def create(cluster, *options):
-    cluster.ctl("sara", "case", "create", "--message", "A secret lamp.", "--requester-name", "Ann", *options)
+    cluster.ctl("sara", "case", "create", "--text", "A secret lamp.", "--requester-name", "Ann", *options)
     return (datetime.datetime.now(datetime.UTC) + datetime.timedelta(milliseconds=1)).isoformat(timespec="milliseconds")[:-6] + "Z"
 
 
@@ -46,7 +46,7 @@ def test_a_backup_survives_outages_refuses_gaps_and_forks_and_finds_damage(clust
     start(cluster)
     cluster.add("sara", "--role", "supervisor")
     (cluster.work / "file").write_bytes(os.urandom(3_000_000))
-    too_early = create(cluster, "--file", "file")
+    too_early = create(cluster, "--attach", "file")
     cluster.refuses("needs an admin", "sara", "backup", "create", "backup")
     cluster.refuses("holds other files", "admin", "backup", "create", ".")
     cluster.refuses("run casectl backup create", "admin", "backup", "verify")
@@ -110,7 +110,7 @@ def test_a_backup_survives_outages_refuses_gaps_and_forks_and_finds_damage(clust
 
     cluster.start([2], program=[*CASENODE, "restore", "backup", "--read-only", *KEY])
     assert len(cluster.ctl("data-2/reader", "case", "list", nodes=[2])) == 5
-    cluster.refuses("read-only", "data-2/reader", "case", "create", "--message", "No", "--requester-name", "Ann", nodes=[2])
+    cluster.refuses("read-only", "data-2/reader", "case", "create", "--text", "No", "--requester-name", "Ann", nodes=[2])
     until("the copy's admin token", (cluster.work / "data-2/admin.token").exists)
     cluster.refuses("read-only", "data-2/admin", "cluster", "open", nodes=[2])
     cluster.stop(2)

@@ -58,7 +58,7 @@ def test_no_request_fails_after_a_drain_a_stop_or_a_kill(rig, name):
     mail = letter("Photo", "See the file.")
     mail.add_attachment(os.urandom(10_000_000), "application", "zip", filename="a.zip")
     (rig.work / "large.eml").write_bytes(bytes(mail))
-    call(rig, "intake", "mail", "large.eml", "--timeout", "60s")
+    call(rig, "intake", "email", "large.eml", "--timeout", "60s")
     rig.ctl("admin", "node", "drain", "1")
     if name == "haproxy":
         until("the balancer avoids the drained node", lambda: answering() == {2, 3})

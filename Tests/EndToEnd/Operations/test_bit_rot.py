@@ -30,7 +30,7 @@ def fill(cluster):
     cluster.add("door", "--role", "intake")
     # The flipped bit is in the second chunk.
     (cluster.work / "invoice.txt").write_bytes(bytes(1 << 20) + INVOICE)
-    id = cluster.ctl("sara", "case", "create", "--message", "Order 1000 is late", "--requester-name", "Ann", "--file", "invoice.txt")[0]["id"]
+    id = cluster.ctl("sara", "case", "create", "--text", "Order 1000 is late", "--requester-name", "Ann", "--attach", "invoice.txt")[0]["id"]
     cluster.ctl("door", "intake", "email", "-", text=EMAIL)
     mailed = next(case["id"] for case in cluster.ctl("sara", "case", "list") if case["id"] != id)
     until("all stores have the email", lambda: all(cluster.row_counts(node, "raw") == [1] for node in cluster.processes))
@@ -103,7 +103,7 @@ def test_downloads_backups_and_snapshots_use_a_good_copy_and_repair_the_bad_one(
     for node in 1, 2:
         flip(cluster, node, INVOICE, HEADER)
     cluster.ctl("admin", "node", "drain", "3")
-    assert cluster.ctl("admin", "backup", "create", "backup")[0]["lost_files"] == []
+    assert cluster.ctl("admin", "backup", "create", "backup")[0]["lost_attachments"] == []
     cluster.ctl("admin", "backup", "verify")
     saved = b"".join(contents(path) for path in cluster.work.glob("backup/blocks/1/*"))
     assert INVOICE in saved and HEADER in saved and flipped(INVOICE) not in saved
@@ -124,7 +124,7 @@ def test_a_file_without_a_good_copy_is_refused_and_named_and_the_rest_is_saved(c
     attachment, original = fill(cluster)
     flip(cluster, 1, INVOICE, HEADER, size=1)
     named = f"the attachment invoice.txt of case {attachment[1]} is damaged"
-    assert "is damaged" in str(cluster.ctl("admin", "backup", "create", "backup")[0]["lost_files"])
+    assert "is damaged" in str(cluster.ctl("admin", "backup", "create", "backup")[0]["lost_attachments"])
     assert RUNBOOK in damage(cluster)[1]["reason"]
     for words, text in (attachment, INVOICE), (original, HEADER):
         done = download(cluster, words)
@@ -133,12 +133,12 @@ def test_a_file_without_a_good_copy_is_refused_and_named_and_the_rest_is_saved(c
         cluster.refuses(name, "admin", "backup", "verify")
     assert cluster.offline(9, "restore", "backup")["shards"][0]["cases"] == 2
 
-    cluster.ctl("sara", "case", "erase", original[1], "--reason", "damaged")
+    cluster.ctl("sara", "case", "erase", original[1], "--text", "damaged")
     cluster.refuses(named, "admin", "cluster", "verify")
     cluster.ctl("sara", "case", "note", attachment[1], "Here it is again.", "--attach", "invoice.txt")
     assert INVOICE in download(cluster, attachment).stdout
     cluster.ctl("admin", "cluster", "verify")
-    assert cluster.ctl("admin", "backup", "create", "backup")[0]["lost_files"] == []
+    assert cluster.ctl("admin", "backup", "create", "backup")[0]["lost_attachments"] == []
     cluster.ctl("admin", "backup", "verify")
     assert "invoice.txt" not in cluster.log(1)
 
@@ -146,7 +146,7 @@ def test_a_file_without_a_good_copy_is_refused_and_named_and_the_rest_is_saved(c
 def test_the_nightly_comparison_names_the_odd_node_until_it_is_repaired(cluster):
     start(cluster, *NODES)
     attachment, _ = fill(cluster)
-    cluster.ctl("admin", "settings", "set", "centre-name", "Lamps 1000 Ltd")
+    cluster.ctl("admin", "settings", "set", "company-name", "Lamps 1000 Ltd")
     writer = subprocess.Popen(["sh", "-c", 'while "$@"; do :; done', "-", *cluster.command("sara", "case", "note", attachment[1], "Busy.")],
                               cwd=cluster.work, stdout=subprocess.DEVNULL)
     try:
@@ -158,10 +158,10 @@ def test_the_nightly_comparison_names_the_odd_node_until_it_is_repaired(cluster)
         writer.wait()
 
     flip(cluster, 3, INVOICE)
-    cluster.ctl("admin", "settings", "set", "night", "every 2s")
+    cluster.ctl("admin", "settings", "set", "archive-time", "every 2s")
     reason = until("the night finds the file", lambda: damage(cluster)).pop(3)["reason"]
     assert f"invoice.txt of case {attachment[1]}" in reason and RUNBOOK in reason
-    cluster.ctl("admin", "settings", "set", "night", "02:00")
+    cluster.ctl("admin", "settings", "set", "archive-time", "02:00")
     coordinator = status(cluster)["coordinator"]
     cluster.stop(coordinator)
     until("another coordinator", lambda: status(cluster)["coordinator"] not in (0, coordinator))

@@ -29,13 +29,13 @@ def test_the_drill_names_each_object_and_a_restore_loses_one_attachment_at_most(
         cluster.issue(name)
     for name, size in (("photo.jpg", 1_500_000), ("scan.pdf", 400_000)):
         (cluster.work / name).write_bytes(os.urandom(size))
-    create(cluster, "--file", "photo.jpg", "--file", "scan.pdf")
+    create(cluster, "--attach", "photo.jpg", "--attach", "scan.pdf")
     with_files = cluster.ctl("sara", "case", "list")[0]["id"]
     backup(cluster, "create", "backup", "--encrypt")
     shutil.copy(cluster.work / "data-1/rescue.json", cluster.work)
-    erased = cluster.ctl("sara", "case", "create", "--message", "Forget me.", "--requester-name", "Cy")[0]["id"]
+    erased = cluster.ctl("sara", "case", "create", "--text", "Forget me.", "--requester-name", "Cy")[0]["id"]
     cut = create(cluster)
-    cluster.ctl("sara", "case", "erase", erased, "--reason", "asked for")
+    cluster.ctl("sara", "case", "erase", erased, "--text", "asked for")
     cluster.ctl("admin", "requester", "remove", "ann")
     await_backup(cluster, create(cluster))
 
@@ -93,7 +93,7 @@ def test_a_large_file_during_an_outage_tears_no_gap(cluster):
     cluster.stop(1)
     cluster.start([1], "--checkpoint-milliseconds", "200")
     (cluster.work / "video").write_bytes(os.urandom(24_000_000))
-    during = create(cluster, "--file", "video")
+    during = create(cluster, "--attach", "video")
     until("the log is compacted", lambda: all(
         group["checkpoint_index"] == group["commit_index"] for group in cluster.ctl("admin", "cluster", "status")[0]["groups"]))
     (cluster.work / "away").rename(cluster.work / "backup")

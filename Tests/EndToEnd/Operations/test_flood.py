@@ -58,7 +58,7 @@ class Browser:
         return self.post("/form/shop", body, {"Content-Type": "application/x-www-form-urlencoded"})
 
     def chat(self):
-        return self.call("Visitors/Begin", None, widget="shop", key=os.urandom(16).hex(), text="My parcel is late")
+        return self.call("Visitors/Start", None, widget="shop", key=os.urandom(16).hex(), text="My parcel is late")
 
     def sign_in(self, name, relay):
         """Returns the session of an emailed link, the link, and a case."""
@@ -83,15 +83,15 @@ def attacks(browser, token, link, case, chat):
         "short case": lambda: browser.send("Cases/Create", token, message="x"),
         "preference": lambda: browser.send("Directory/SetEmailNotifications", token, language="sv"),
         "list": lambda: browser.send("Cases/List", token),
-        "history": lambda: browser.send("Cases/History", token, caseId=case),
+        "history": lambda: browser.send("Cases/ListEntries", token, caseId=case),
         "form": lambda: browser.form(noise(250_000)),
-        "new chat": lambda: browser.send("Visitors/Begin", None, widget="shop", key=os.urandom(16).hex(), text=noise(4_000)),
+        "new chat": lambda: browser.send("Visitors/Start", None, widget="shop", key=os.urandom(16).hex(), text=noise(4_000)),
         "find a chat": lambda: browser.send("Visitors/Resume", None, widget="shop", guestCase=case, key=os.urandom(16).hex()),
         "line": lambda: browser.send("Visitors/Send", chat, text=noise(4_000)),
         "new link": lambda: browser.send_access("RequestLink", email=f"{os.urandom(20).hex()}@evil.example", for_customer=True),
         "used link": lambda: browser.send_access("OpenLink", **link),
         "wrong token": lambda: browser.send("Cases/List", "cct_" + os.urandom(30).hex()),
-        "help": lambda: browser.send("Help/Search", None, text=noise(4_000)),
+        "help": lambda: browser.send("HelpCenter/Search", None, text=noise(4_000)),
     }
 
 
@@ -107,8 +107,8 @@ def sizes(cluster):
 def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay, protocol, only):
     cluster.servers = lambda _: cluster.address(1)
     cluster.start([1], program=["env", "LD_PRELOAD=libjemalloc.so.2", *CASENODE])  # A debug build lacks the released allocator.
-    for line in ("queue set default --address help@example.com", "widget add shop", f"settings set mail-relay {relay.url}",
-                 "settings set desk-address https://desk.example.com"):
+    for line in ("queue set default --address help@example.com", "widget add shop", f"settings set email-relay {relay.url}",
+                 "settings set public-url https://desk.example.com"):
         cluster.ctl("admin", *line.split())
     cluster.add("sam", "--role", "supervisor")
     honest, stranger = Browser(cluster, HONEST, protocol), Browser(cluster, STRANGER, protocol)
@@ -140,6 +140,6 @@ def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay,
     honest.call("Cases/Execute", ann, caseId=own, comment={"text": "Any news?"})
     honest.call("Visitors/Send", honest.chat()["token"], text="Anybody there?")
     assert honest.form("My lamp is dark")[0] == 303
-    cluster.ctl("sam", "case", "comment", own, "We are on it.")
+    cluster.ctl("sam", "case", "reply", own, "We are on it.")
     token = cluster.ctl("admin", "token", "issue", "sam")[0]
     cluster.ctl("admin", "token", "revoke", token["id"])

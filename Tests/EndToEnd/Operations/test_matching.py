@@ -41,7 +41,7 @@ def check_that_customers_get_what_public_articles_alone_give(node):
 
     case = node.ctl("case", "create", "When does my parcel arrive?", token=ann)[0]["id"]
     assert names(suggest("--case", case, token=sam))[0] == "delivery"
-    node.ctl("case", "comment", case, "Can I send the lamp back instead?", token=ann)
+    node.ctl("case", "reply", case, "Can I send the lamp back instead?", token=ann)
     node.ctl("case", "note", case, "Mind the limit for a refund.", token=sam)
     assert names(suggest("--case", case, token=sam))[0] == "returns"
     with pytest.raises(Refused, match="staff"):
@@ -53,7 +53,7 @@ def check_that_customers_get_what_public_articles_alone_give(node):
     with pytest.raises(Refused, match="staff"):
         node.ctl("assistant", "evaluate", "-", given=rows, token=ann)
 
-    node.ctl("article", "change", "returns", "--no-public")
+    node.ctl("article", "set", "returns", "--no-public")
     assert "returns" not in names(suggest(question, token=ann))
 
 

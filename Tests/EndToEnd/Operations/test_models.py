@@ -25,7 +25,7 @@ class Desk:
             node.ctl("agent", "add", name, *options)
             self.tokens[name] = node.ctl("token", "issue", name)[0]["secret"]
         (node.work / "mail.eml").write_text(f"From: kim@kund.example\nSubject: My refund\n\n{QUESTION}\n")
-        self.case = node.ctl("intake", "mail", "mail.eml")[0]["id"]
+        self.case = node.ctl("intake", "email", "mail.eml")[0]["id"]
         self.eva("case", "note", self.case, "INTERNAL-NOTE")
 
     def eva(self, *words):

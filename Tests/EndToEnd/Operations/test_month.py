@@ -16,18 +16,18 @@ MONTH, WEEK = ("--from", FIRST, "--to", LAST), ("--from", "2026-10-19", "--to", 
 # Shares and averages have two decimals.
 ROUNDING = 0.00501
 DIMENSIONS = ("queue", "team", "agent", "channel", "tag")
-DAILY = ("--days", str(DAYS), "--by", "day", "--by", "queue", "--by", "agent", "--by", "channel")
+DAILY = ("--days", str(DAYS), "--group-by", "day", "--group-by", "queue", "--group-by", "agent", "--group-by", "channel")
 # A period, its grouping, and its filters.
 REPORTS = [(MONTH, by, {}) for by in (None, "hour", "day", "week", "month", *DIMENSIONS)] + [
     (WEEK, "queue", {}), (WEEK, "agent", {"queue": "billing"}), (MONTH, "day", {"tag": "vip"}), (MONTH, "week", {"agent": "eva"}),
     (MONTH, "tag", {"team": "default", "channel": "email"})]
 # The entries that only timers and two-step actions make, as action or field, and role.
-TRACES = [("close-by-timer", "system"), ("archive", "system"), ("no-answer", "system"), ("service-level", "system"), ("take-back", "agent"),
+TRACES = [("close-by-timer", "system"), ("archive", "system"), ("no-answer", "system"), ("service-level", "system"), ("undo-transfer", "agent"),
           ("undo-merge", "supervisor"), ("reopened", "requester")]
 
 
 def words(period, by, filters):
-    return (*period, *(("--by", by) if by else ("--total",)), *(f"--{name}={value}" for name, value in filters.items()))
+    return (*period, *(("--group-by", by) if by else ("--total",)), *(f"--{name}={value}" for name, value in filters.items()))
 
 
 def intervals(count, period, by):
@@ -65,9 +65,9 @@ def derived(row):
              for name, key, number in (("first_response", "first_answer", "first_answers"), ("resolution", "solution", "resolved"),
                                        ("first_response_business", "first_answer_business", "first_answers"),
                                        ("resolution_business", "solution_business", "resolved"))}
-    return times | {"first_contact_resolution_percent": share("solved_at_once", "resolved"), "sla_met_percent": share("in_time", "promised"),
+    return times | {"first_contact_resolution_percent": share("first_contact_resolutions", "resolved"), "sla_met_percent": share("in_time", "promised"),
                     "csat_percent": share("satisfied", "surveys"), "average_rating": share("ratings", "surveys", 1),
-                    "average_review": share("review_ratings", "reviews", 1), "sla_missed": row["promised"] - row["in_time"],
+                    "average_review": share("review_rating_sum", "reviews", 1), "sla_missed": row["promised"] - row["in_time"],
                     "unassigned": row["waiting"], "backlog": row["waiting"] + row["open"] + row["pending"]}
 
 
@@ -150,4 +150,4 @@ def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, 
     # A backlog is compared on each day, and may by chance be empty on the last.
     days = reports[REPORTS.index((MONTH, "day", {}))]
     assert all(any(day[name] for day in days) for name in ("waiting", "open", "pending")), days
-    assert total["in_time"] < total["promised"] and total["solved_at_once"] < total["resolved"] and total["created"] < len(count.lives)
+    assert total["in_time"] < total["promised"] and total["first_contact_resolutions"] < total["resolved"] and total["created"] < len(count.lives)

@@ -54,7 +54,7 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
     cases.append(submit(cluster, ctl, "call", {"callID": "p1", "direction": "inbound", "callerNumber": "+46701740612", "dialledNumber": "+46812345678",
                                                "startedAt": "2026-03-02T08:10:00Z", "summary": f"Read out {CARD}"}))
     cluster.ctl("admin", "widget", "add", "shop", "--site", "https://shop.example.com")
-    [chat] = cluster.ctl(None, "chat", "begin", "shop", f"Mine is {CARD}", "--token=none", nodes=[1])
+    [chat] = cluster.ctl(None, "chat", "start", "shop", f"Mine is {CARD}", "--token=none", nodes=[1])
     cluster.ctl(None, "chat", "send", f"Again: {CARD}", f"--token={chat['token']}", nodes=[1])
     # The form's key leaves digits out, and these two messages must still be two cases.
     for order in 1, 2:
@@ -62,7 +62,7 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
         urllib.request.urlopen(f"http://{cluster.address(1, DESK)}/form/shop", fields.encode()).close()
     forms = [case["id"] for case in ctl("case", "list") if case["requester"]["address"] == "dan@kund.example"]
     assert len(forms) == 2
-    typed = ctl("case", "create", "--message", CARD, "--requester-address", "cia@kund.example", "--as-owner")[0]["id"]
+    typed = ctl("case", "create", "--text", CARD, "--requester-email", "cia@kund.example", "--assign-to-me")[0]["id"]
     ctl("case", "note", typed, CARD)
     ctl("case", "update", typed, "--title", f"Refund {CARD}", "--field", f"card={CARD.replace(' ', '')}")
     ctl("customer", "set", "cia@kund.example", "--note", CARD)
@@ -71,7 +71,7 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
     assert ctl("case", "show", cases[2])[0]["title"] == f"Återköp base64 {MASKED}"
     assert ctl("case", "history", cases[1])[0]["text"].endswith("CVV XXX")
     for case in cases[:3]:
-        raw = email.message_from_bytes(subprocess.check_output(cluster.command("sara", "case", "raw", case, "1", nodes=[1])))
+        raw = email.message_from_bytes(subprocess.check_output(cluster.command("sara", "case", "original-email", case, "1", nodes=[1])))
         assert [b"XXXX" in part.get_payload(decode=True) for part in raw.get_payload()] == [True, True]
 
     cluster.ctl("admin", "backup", "create", "backup")
@@ -128,7 +128,7 @@ def test_redacted_words_leave_quotations_merged_cases_and_originals_and_stay_awa
 
     cluster.refuses("wrong-role", "eva", "case", "redact", case, "--words", "zebrafinch", nodes=[1])
     assert ctl("case", "redact", case, "--words", "zebrafinch", "--dry-run") == [{"places": 5, "originals": 4}]
-    receipts = [ctl("case", "redact", case, "--words", "-", "--key", "once", text="zebrafinch\n") for _ in range(2)]
+    receipts = [ctl("case", "redact", case, "--words", "-", "--idempotency-key", "once", text="zebrafinch\n") for _ in range(2)]
     assert receipts[0] == receipts[1]
     ctl("case", "redact", chat, "--words", "quetzal")
     assert submit(cluster, ctl, "chat", transcript("Hi", "My PIN is quetzal", "Are you there?")) == chat
@@ -138,7 +138,7 @@ def test_redacted_words_leave_quotations_merged_cases_and_originals_and_stay_awa
         assert ctl("case", "show", case)[0]["title"] == title and ctl("case", "show", other)[0]["title"] == "XXXXXXXXXX again"
         history = ctl("case", "history", case)
         assert history[0]["text"] == "My password is XXXXXXXXXX."
-        assert [entry["text"] for entry in history if entry["has_raw"]] == ["Harmless"]
+        assert [entry["text"] for entry in history if entry["has_original_email"]] == ["Harmless"]
         assert all(ctl("case", "verify", each)[0]["valid"] for each in (case, other, chat))
         until("the words have left all files", lambda: not holders(cluster, b"(?i)zebrafinch|quetzal", "data-1/[!r]*"))
 
@@ -164,7 +164,7 @@ def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
     cluster.refuses("wrong-role", "eva", "case", "redact", case, "--entry", "1", "--yes", nodes=[1])
     ctl("case", "redact", case, "--entry", "1", "--attachment", "1", "--yes")
     first = ctl("case", "history", case)[0]
-    assert first["text"] == "It is zebrafinch." and first["attachments"][0]["is_redacted"] and not first["has_raw"]
+    assert first["text"] == "It is zebrafinch." and first["attachments"][0]["is_redacted"] and not first["has_original_email"]
     ctl("case", "redact", case, "--entry", "1", "--yes")
     ctl("case", "redact", chat, "--entry", "1", "--yes")
     # The chat system submits the whole transcript again when it has grown.

@@ -34,7 +34,7 @@ def case(cluster, *words):
 
 
 def create(cluster, *options):
-    return case(cluster, "create", "--message", "It is dark.", "--requester-name", "Bo", "--as-owner", *options)["id"]
+    return case(cluster, "create", "--text", "It is dark.", "--requester-name", "Bo", "--assign-to-me", *options)["id"]
 
 
 def titled(cluster, title):
@@ -91,11 +91,11 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     options = ["--shards", shards, *cluster.peers()]
     cluster.start(NODES, *options)
     cluster.add("sara", "--role", "supervisor")
-    cluster.ctl("admin", "queue", "add", "mail", "--team", "default", "--acknowledge")
+    cluster.ctl("admin", "queue", "add", "mail", "--team", "default", "--send-acknowledgement")
     cluster.ctl("admin", "mailbox", "add", "help@example.com", "--queue", "mail", *SERVERS,
                 "--password-file", "-", text=PASSWORD)
     (cluster.work / "file").write_bytes(os.urandom(2_500_000))
-    with_file, private = create(cluster, "--file", "file"), letter("Private", "Forget this.", "ben")
+    with_file, private = create(cluster, "--attach", "file"), letter("Private", "Forget this.", "ben")
     post.send(private)
     post.take("ben")
     erased = titled(cluster, "Private")[0]["id"]
@@ -122,24 +122,24 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
 
         # Limit sending to one mail per minute. Each node then sends at most one of the following replies, and the rest
         # stay queued.
-        cluster.ctl("admin", "settings", "set", "mail-rate", "1")
+        cluster.ctl("admin", "settings", "set", "email-rate", "1")
         for number in range(4):
             case(cluster, "comment", early, "--text", f"Answer {number}")
         parked, solved = create(cluster), create(cluster)
         cluster.ctl("admin", "settings", "set", "reopen-window", "10s")
-        case(cluster, "propose-solution", solved, "--note", "fuse", "--message", "Change the fuse.")
-        case(cluster, "park", parked, "--reason", "part", "--until", "10s")
+        case(cluster, "resolve", solved, "--note", "fuse", "--text", "Change the fuse.")
+        case(cluster, "park", parked, "--text", "part", "--until", "10s")
         second = math.ceil(time.time()) + 1
         until("the named second has passed", lambda: written[-1][1] > second + 1)
         post.send(letter("Re: Private", "And this.", "ben", answers=private))
         until("the reply has left the inbox", lambda: len(post.files("help", "Cases")) == 3)
-        case(cluster, "erase", erased, "--reason", "asked for")
+        case(cluster, "erase", erased, "--text", "asked for")
         cluster.ctl("sara", "customer", "erase", "gone@example.com")
         post.send(letter("Late", "After the named second.", "ben"))
         post.send(letter("Late and private", "Forget this too.", "ben"))
         until("the late mails have left the inbox", lambda: len(post.files("help", "Cases")) == 5)
         late = titled(cluster, "Late")[0]["id"]
-        case(cluster, "erase", titled(cluster, "Late and private")[0]["id"], "--reason", "asked for")
+        case(cluster, "erase", titled(cluster, "Late and private")[0]["id"], "--text", "asked for")
         last = stamp(time.time() + 1)
         until("the backup has the erasure", lambda: cluster.ctl("admin", "backup", "status")[0]["restorable_until"] > last)
     finally:
@@ -176,12 +176,12 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     assert b"".join(call("GetFile", case_id=with_file, number=1, chunk=chunk).content for chunk in range(3)) == (cluster.work / "file").read_bytes()
     print(f"all {len(before)} acknowledged before it have their chain; none of the {len(after)} sent after it is there", flush=True)
 
-    cluster.ctl("admin", "settings", "set", "mail-rate", "0")
+    cluster.ctl("admin", "settings", "set", "email-rate", "0")
     case(cluster, "comment", early, "--text", "Written after the restore")
     cluster.await_equal_replicas(cluster.versions()[0])
     time.sleep(3)  # Mail and timer jobs poll every second. They must do nothing until the restored cluster is opened.
     held = cluster.ctl("admin", "cluster", "open", "--dry-run")[0]
-    assert (held["stage"], held["new_mails"], held["held_timers"]) == ("closed", 1, 1) and held["waiting_mails"] > 0, held
+    assert (held["stage"], held["new_emails"], held["held_timers"]) == ("closed", 1, 1) and held["waiting_emails"] > 0, held
     assert not post.files("ann") and post.files("help") and case(cluster, "show", parked)["status"] == "parked"
 
     assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open"
@@ -196,13 +196,13 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     until("no mail waits", lambda: not cluster.ctl("admin", "mail", "list"))
     arrived = str(post.take("ann")) + str(post.take("ann"))
     assert "Written after the restore" in arrived and not post.files("ann") + post.files("ben")
-    assert str(cluster.ctl("sara", "case", "history", early)).count("not sent again") >= held["waiting_mails"]
+    assert str(cluster.ctl("sara", "case", "history", early)).count("not sent again") >= held["waiting_emails"]
     assert case(cluster, "show", solved)["status"] == "resolved"
     cluster.refuses("another cluster", "admin", "backup", "create", place, "--key-file", "backup.key")
     assert cluster.ctl("admin", "backup", "create", place + "-new")[0]["encrypted"] == place.startswith("s3:")
     drill = cluster.ctl("admin", "backup", "verify")[0]
     assert drill["drill_cases"] == len(found) + 3, drill
-    print(f"no mail left before the opening; then 2 did, {held['waiting_mails']} were withheld, and the lost mail was read again")
+    print(f"no mail left before the opening; then 2 did, {held['waiting_emails']} were withheld, and the lost mail was read again")
 
 
 def test_the_sent_folder_has_the_id_of_a_case_that_the_backup_missed(post, cluster):

@@ -30,7 +30,7 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay, protoc
         return cluster.ctl(who, *words.split())
 
     def chat(widget):
-        return call(cluster, "Visitors/Begin", widget=widget, key=secrets.token_hex(16), text="Hello")["token"]
+        return call(cluster, "Visitors/Start", widget=widget, key=secrets.token_hex(16), text="Hello")["token"]
 
     def internal(service, method, token="", **fields):
         """Makes a call that has no JSON."""
@@ -47,7 +47,7 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay, protoc
     cluster.add("ida", "--role", "admin")
     for words in ("agent add rolf --role supervisor --admin --email rolf@example.org", "agent add mia --role supervisor --admin", "agent add eva",
                   "widget add shop", "widget add blog", "queue set default --address help@example.com",
-                  f"settings set mail-relay {relay.url}", "settings set desk-address https://desk.example"):
+                  f"settings set email-relay {relay.url}", "settings set public-url https://desk.example"):
         admin(words)
     backup(cluster, "create", "backup")
     old_key = chat("shop")

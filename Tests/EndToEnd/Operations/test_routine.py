@@ -42,7 +42,7 @@ def test_a_drained_node_leads_nothing_and_unsafe_drains_are_refused(rig):
 def test_only_closed_cases_are_erased_after_the_retention_period(rig):
     rig.found()
     old, live = rig.create(), rig.create()
-    rig.case("close", old, "--notes", "done")
+    rig.case("close", old, "--text", "done")
     rig.refuses("whole years", "admin", "settings", "set", "erase-after", "7d")
     rig.set("erase-after", "1y")
     rig.set("night", "every 1s")
@@ -50,9 +50,9 @@ def test_only_closed_cases_are_erased_after_the_retention_period(rig):
         rig.stop(node, signal.SIGKILL)
     rig.restart(*NODES, under=rig.shifted(367))
     young = rig.create()
-    rig.case("close", young, "--notes", "done")
+    rig.case("close", young, "--text", "done")
     until("the old case is erased", lambda: rig.case("show", old)["status"] == "deleted")
-    assert rig.ctl("admin", "cluster", "nights")[0]["number"] > 7
+    assert rig.ctl("admin", "cluster", "archive-runs")[0]["number"] > 7
     history = str(rig.ctl("sara", "case", "history", old))
     assert "retention period" in history and "It is dark" not in history, history
     assert rig.case("verify", old)["valid"]

@@ -31,21 +31,21 @@ def rig(rig, request):
 
 @pytest.mark.root
 def test_a_nearly_full_disk_refuses_customers_files_first(rig):
-    rig.ctl("admin", "requester", "add", "ann", "--address", "ann@kund.example")
+    rig.ctl("admin", "requester", "add", "ann", "--email", "ann@kund.example")
     rig.issue("ann")
     (rig.work / "photo").write_bytes(b"photo")
-    case = rig.ctl("ann", "case", "create", "--message", "It leaks.")[0]["id"]
+    case = rig.ctl("ann", "case", "create", "--text", "It leaks.")[0]["id"]
     with open(filler := rig.work / "data-3/filler", "wb") as file:
         disk = os.statvfs(filler)
         os.posix_fallocate(file.fileno(), 0, disk.f_bavail * disk.f_frsize - (80 << 20))
     expect(rig, ("disk", 3))
-    comment = ("case", "comment", case, "--text", "See.")
-    rig.refuses("no files can be accepted", "ann", *comment, "--file", "photo", nodes=[1])
+    comment = ("case", "reply", case, "--text", "See.")
+    rig.refuses("no files can be accepted", "ann", *comment, "--attach", "photo", nodes=[1])
     rig.ctl("ann", *comment)
-    rig.case("note", case, "--text", "See.", "--file", "photo")
+    rig.case("note", case, "--text", "See.", "--attach", "photo")
     filler.unlink()
     expect(rig)
-    rig.ctl("ann", *comment, "--file", "photo", nodes=[1])
+    rig.ctl("ann", *comment, "--attach", "photo", nodes=[1])
 
 
 def test_an_unusable_certificate_is_listed(rig):

@@ -18,7 +18,7 @@ SHARDS = 6  # So many shards have the smallest budget each: 50 MiB.
 class Customer:
     def __init__(self, cluster, name):
         self.cluster = cluster
-        cluster.ctl("admin", "requester", "add", name, "--address", f"{name}@kund.example")
+        cluster.ctl("admin", "requester", "add", name, "--email", f"{name}@kund.example")
         cluster.issue(name)
         self.token = cluster.token_file(name).read_text().strip()
         self.cookie = ""
@@ -53,7 +53,7 @@ class Customer:
 
     def stall_by_grpc(self):
         """Begins an Upload call of 25 MiB, and sends only 16 KiB. gRPC's libraries can't send half a message."""
-        fields = {":method": "POST", ":scheme": "http", ":path": "/casecluster.v1.Cases/Upload", ":authority": "x",
+        fields = {":method": "POST", ":scheme": "http", ":path": "/casecluster.v1.Cases/UploadAttachment", ":authority": "x",
                   "content-type": "application/grpc", "te": "trailers", "authorization": f"Bearer {self.token}"}
         head = b"".join(bytes([0, len(name)]) + name.encode() + bytes([len(value)]) + value.encode() for name, value in fields.items())
         frames = [(4, 0, 0, b""), (1, 4, 1, head), (0, 0, 1, struct.pack(">BI", 0, 25 * MIB).ljust(16 << 10, b"x"))]
@@ -137,5 +137,5 @@ def test_stored_uploads_keep_to_their_budgets_and_go_with_an_erasure(cluster, an
     assert status == 200
     until("the largest holder's oldest upload has gone", lambda: stored_mebibytes(cluster, shard) == 1 + 24 + 2)
     assert thief.attach(oldest, case) == 400 and ann.attach(f"{photo} {second}", own) == 303
-    cluster.ctl("sue", "case", "erase", case, "--reason", "spam", "--yes")
+    cluster.ctl("sue", "case", "erase", case, "--text", "spam", "--yes")
     until("the erasure has taken the other", lambda: stored_mebibytes(cluster, shard) == 3)

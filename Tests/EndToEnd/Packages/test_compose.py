@@ -29,6 +29,6 @@ def test_one_build_starts_three_nodes_and_caddy_for_this_machine_alone():
 def test_one_variable_names_the_public_address():
     commands = planned("compose.yaml", "https.yaml", "monitoring.yaml", CASECLUSTER_DOMAIN="help.example.com")
     assert {"80:80", "443:443"} < published(commands)
-    assert sum("CASENODE_DESK_ADDRESS=https://help.example.com" in words for words in commands) == 3
+    assert sum("CASENODE_PUBLIC_URL=https://help.example.com" in words for words in commands) == 3
     with pytest.raises(AssertionError, match="set CASECLUSTER_DOMAIN"):
         planned("compose.yaml", "https.yaml")

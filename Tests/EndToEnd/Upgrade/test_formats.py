@@ -7,14 +7,14 @@ from cluster import CASENODE, PATIENCE_SECONDS, ROOT, until
 
 OPTIONS = ["--shards", "1", "--log-segment-bytes", "65536"]
 MAIL = "From: Ann <ann@example.net>\nTo: help@example.com\nCc: ben@example.net\nSubject: Mörkt\nMessage-ID: <1@example.net>\n\nIt is dark.\n"
-CREATE = ["case", "create", "--message", "No light.", "--requester-name", "Åsa", "--tag", "lamp", "--field", "order=7", "--as-owner"]
+CREATE = ["case", "create", "--text", "No light.", "--requester-name", "Åsa", "--tag", "lamp", "--field", "order=7", "--assign-to-me"]
 LIVES = [
-    ["park --reason stock"],
+    ["park --text stock"],
     ["request-info --text Which?"],
-    ["note --text odd", "propose-solution --note fuse --message Done."],
-    ["escalate --reason angry --to-supervisor"],
-    ["close --notes twice"],
-    ["delete --reason spam"],
+    ["note --text odd", "resolve --note fuse --text Done."],
+    ["escalate --text angry --to-supervisor"],
+    ["close --text twice"],
+    ["delete --text spam"],
 ]
 MESSAGES = {
     "shard-????.sqlite": [("cases", "record", "CaseRecord"), ("changes", "head", "AuditEntry"), ("changes", "salt", "SaltedActor"),
@@ -29,8 +29,8 @@ def test_googles_library_knows_every_stored_field_and_writes_the_same_bytes(clus
         protocol(f"node.{file.stem}_pb2")
     cluster.start([1], *OPTIONS)
     cluster.add("sara", "--role", "supervisor")
-    cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com", "--hours", "mon-fri 08:00-17:00")
-    cluster.ctl("sara", "intake", "mail", "-", text=MAIL)
+    cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com", "--business-hours", "mon-fri 08:00-17:00")
+    cluster.ctl("sara", "intake", "email", "-", text=MAIL)
     for life in LIVES:
         id = cluster.ctl("sara", *CREATE)[0]["id"]
         for step in life:

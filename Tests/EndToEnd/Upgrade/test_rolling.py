@@ -19,10 +19,10 @@ def work(cluster, solved, nodes, done):
     while not done.is_set():
         def case(*words):
             return cluster.ctl("sara", "case", *words, nodes=nodes)[0]
-        id = case("create", "--message", "It is dark.", "--requester-name", "Ann", "--priority", "urgent", "--as-owner")["id"]
+        id = case("create", "--text", "It is dark.", "--requester-name", "Ann", "--priority", "urgent", "--assign-to-me")["id"]
         case("comment", id, "--text", "Which lamp?")
         case("list")
-        case("propose-solution", id, "--note", "fuse", "--message", "Change the fuse.")
+        case("resolve", id, "--note", "fuse", "--text", "Change the fuse.")
         solved.append(id)
 
 

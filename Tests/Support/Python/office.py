@@ -27,5 +27,5 @@ def furnish(node):
     for number, (sender, subject, text) in enumerate(MAILS):
         (folder / f"{number}.eml").write_text(
             f"From: {sender}\nSubject: {subject}\nContent-Type: text/plain; charset=utf-8\nX-Auto-Response-Suppress: All\n\n{text}")
-    first = node.ctl("intake", "mail", str(folder), "--queue", "support", token=sam)[0]["id"]
+    first = node.ctl("intake", "email", str(folder), "--queue", "support", token=sam)[0]["id"]
     node.ctl("case", "update", first, "--priority", "urgent", token=sam)

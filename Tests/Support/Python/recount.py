@@ -14,15 +14,15 @@ Fact = collections.namedtuple("Fact", "case at queue team agent channel tags num
 PEOPLE = {"agent", "supervisor"}
 BACKLOG = {"new": "waiting", "escalated": "waiting", "assigned": "open", "open": "open", "parked": "pending", "pending": "pending"}
 LIVE = set(BACKLOG)
-WORK = {"comment", "request-info", "park", "wait-for-external", "propose-solution"}
+WORK = {"comment", "request-info", "park", "wait-on-third-party", "resolve"}
 WORKED_ON = LIVE - {"parked", "pending"}
-SUMS = ("created", "resolved", "solved_at_once", "resolved_by_ai", "reopened", "closed", "surveys", "ratings", "satisfied", "thanks", "promised", "in_time",
-        "replies", "missed_calls", "reviews", "review_ratings")
+SUMS = ("created", "resolved", "first_contact_resolutions", "resolved_by_ai", "reopened", "closed", "surveys", "ratings", "satisfied", "thanks", "promised", "in_time",
+        "replies", "missed_calls", "reviews", "review_rating_sum")
 TIMES = ("first_answer", "solution", "first_answer_business", "solution_business")
 # The number of lines that a fact, or a row of statistics, gives each list of `casectl stats --cases`.
 LISTS = {name.replace("_", "-"): lambda numbers, name=name: numbers.get(name, 0) for name in (
     "created", "resolved", "closed", "reopened", "resolved_by_ai", "satisfied", "replies", "missed_calls", "reviews", "open", "pending")} | {
-    "first-contact": lambda numbers: numbers.get("solved_at_once", 0), "first-responses": lambda numbers: numbers.get("first_answers", 0),
+    "first-contact": lambda numbers: numbers.get("first_contact_resolutions", 0), "first-responses": lambda numbers: numbers.get("first_answers", 0),
     "no-reply-needed": lambda numbers: numbers.get("thanks", 0), "sla-targets": lambda numbers: numbers.get("promised", 0),
     "sla-met": lambda numbers: numbers.get("in_time", 0), "sla-missed": lambda numbers: numbers.get("promised", 0) - numbers.get("in_time", 0),
     "ratings": lambda numbers: numbers.get("surveys", 0), "dissatisfied": lambda numbers: numbers.get("surveys", 0) - numbers.get("satisfied", 0),
@@ -71,7 +71,7 @@ class Life:
         self.case, self.centre, self.created = case, centre, instant(case["created_at"])
         self.queue = next((entry["from"] for entry in entries if entry["field"] == "queue"), case["queue"])
         self.team = centre.teams[self.queue]
-        self.status, self.owner, self.robots = None, "", {entry["actor"] for entry in entries if entry["role"] == "ai-agent"}
+        self.status, self.assignee, self.robots = None, "", {entry["actor"] for entry in entries if entry["role"] == "ai-agent"}
         # A case counts at most once in each number, so a later fact replaces an earlier one of its name.
         self.facts, self.moves, self.last_live = {}, [], None
         self.answers, self.transfers, self.workers, self.calls, self.answered_calls = 0, 0, set(), set(), set()
@@ -88,24 +88,24 @@ class Life:
 
     def step(self, entries):
         self.at, self.actor, self.role = instant(entries[0]["at"]), entries[0]["actor"], entries[0]["role"]
-        self.before, self.former_owner, self.action = self.status, self.owner, None
+        self.before, self.former_assignee, self.action = self.status, self.assignee, None
         in_time = self.deadlines()
         if self.status in LIVE:
-            self.moves.append(self.fact(self.owner, **{BACKLOG[self.status]: -1}))
+            self.moves.append(self.fact(self.assignee, **{BACKLOG[self.status]: -1}))
         self.status = self.status or "new"
         for entry in entries:
             if entry["field"] == "status":
                 self.status, self.action = entry["to"], entry["action"]
-            elif entry["field"] == "owner":
-                self.owner = entry["to"] or ""
+            elif entry["field"] == "assignee":
+                self.assignee = entry["to"] or ""
             elif entry["field"] == "queue":
                 self.queue, self.team = entry["to"], self.centre.teams[entry["to"]]
             elif entry["field"] == "team":
                 self.team = entry["to"]
         if self.status in LIVE:
-            self.moves.append(self.fact(self.owner, **{BACKLOG[self.status]: 1}))
+            self.moves.append(self.fact(self.assignee, **{BACKLOG[self.status]: 1}))
         if self.status in LIVE or self.before in LIVE:
-            self.last_live = self.fact(self.owner, **{BACKLOG[self.status if self.status in LIVE else self.before]: 1})
+            self.last_live = self.fact(self.assignee, **{BACKLOG[self.status if self.status in LIVE else self.before]: 1})
         fields = {entry["field"]: entry for entry in entries}
         if self.before is None:
             self.begin(entries)
@@ -118,12 +118,12 @@ class Life:
         self.end(fields, in_time["solution"], author is not None)
         for entry in entries:
             if entry["field"] == "service-level" and entry["to"] == "late":
-                self.judge(target if entry["from"] == "answer" else "solution", self.owner, False)
+                self.judge(target if entry["from"] == "answer" else "solution", self.assignee, False)
         self.run_clocks(entries, author is not None)
 
     def begin(self, entries):
         self.facts["creation"] = self.fact("", created=1)
-        is_owned = self.role in PEOPLE and any(entry["action"] == "create-as-owner" for entry in entries)
+        is_owned = self.role in PEOPLE and any(entry["action"] == "create-assigned" for entry in entries)
         self.conversed = is_owned or self.case["channel"] == "call" and not any(entry.get("call") for entry in entries)
 
     def listen(self, entries):
@@ -160,16 +160,16 @@ class Life:
 
     def follow(self, fields, is_answer):
         """Notes whatever speaks against a first-contact resolution, and withdraws a resolution."""
-        self.transfers += {"transfer-to-queue": 1, "transfer-to-agent": 1, "take-back": -1}.get(self.action, 0)
+        self.transfers += {"transfer-to-queue": 1, "transfer-to-agent": 1, "undo-transfer": -1}.get(self.action, 0)
         is_taken = self.before in ("new", "escalated", "assigned") and self.action in WORK
-        if (self.status == "open" != self.before or is_taken) and self.owner and self.owner not in self.robots:
-            self.workers.add(self.owner)
+        if (self.status == "open" != self.before or is_taken) and self.assignee and self.assignee not in self.robots:
+            self.workers.add(self.assignee)
         self.needed_more |= (
             "reopened" in fields or self.action == "request-info" and self.role in PEOPLE
             or self.action == "no-answer" and self.before == "pending" and self.answers > 0
             or self.action == "close" and (self.before == "pending" or self.role == "requester"))
         if "reopened" in fields:
-            self.facts["reopening"] = self.fact(self.former_owner, reopened=1)
+            self.facts["reopening"] = self.fact(self.former_assignee, reopened=1)
         is_revived = self.status in LIVE and self.before not in LIVE
         self.only_thanks &= not is_revived
         if is_revived:
@@ -183,27 +183,27 @@ class Life:
     def end(self, fields, in_time, is_answer):
         had_contact = self.answers > 0 or self.conversed
         self.is_merged = {"merge": True, "undo-merge": False}.get(self.action, self.is_merged)
-        if self.action == "propose-solution" and not is_answer:
+        if self.action == "resolve" and not is_answer:
             self.only_thanks = not had_contact and not self.has_call
             if self.only_thanks or "resolution" in self.facts:
                 self.facts.setdefault("thanks", self.fact(self.actor, thanks=1))
         if self.before in LIVE and self.action == "accept-solution" and not self.answers:
-            self.facts["ai"] = self.fact(self.former_owner if self.former_owner in self.robots else "AI agent", resolved_by_ai=1)
+            self.facts["ai"] = self.fact(self.former_assignee if self.former_assignee in self.robots else "AI agent", resolved_by_ai=1)
         elif (self.before in LIVE and "resolution" not in self.facts and self.action != "merge" and not self.only_thanks
               and (self.status == "resolved" or self.status == "closed" and had_contact)):
             at_once = had_contact and not self.needed_more and not self.transfers and len(self.workers) < 2
-            self.facts["resolution"] = self.fact(self.owner, resolved=1, solved_at_once=int(at_once), **self.times("solution"))
-            self.judge("solution", self.owner, in_time)
+            self.facts["resolution"] = self.fact(self.assignee, resolved=1, first_contact_resolutions=int(at_once), **self.times("solution"))
+            self.judge("solution", self.assignee, in_time)
         if self.status not in LIVE:
             self.may_be_thanks = False
         if self.status == "closed" != self.before and self.action not in ("merge", "restore"):
-            self.facts["closing"] = self.fact(self.owner, closed=1)
+            self.facts["closing"] = self.fact(self.assignee, closed=1)
         if "rating" in fields:
             rating = int(fields["rating"]["to"])
             if "rating" not in self.facts or self.facts["rating"].numbers["ratings"] != rating:
-                self.facts["rating"] = self.fact(self.owner, surveys=1, ratings=rating, satisfied=int(rating >= 4))
+                self.facts["rating"] = self.fact(self.assignee, surveys=1, ratings=rating, satisfied=int(rating >= 4))
         if "mark" in fields:
-            self.facts["review"] = self.fact(self.owner, reviews=1, review_ratings=int(fields["mark"]["to"]))
+            self.facts["review"] = self.fact(self.assignee, reviews=1, review_rating_sum=int(fields["mark"]["to"]))
 
     def judge(self, target, agent, in_time):
         """A miss replaces a success, and stays. `in_time` is None if no deadline ran."""
@@ -245,7 +245,7 @@ class Life:
             self.worked, self.worked_since = self.worked + self.business_ms(self.worked_since), None
 
     def has_answered(self, source):
-        return (self.case["requester"]["principal"] == source.case["requester"]["principal"] and not self.waits_since and self.ends_with_reply
+        return (self.case["requester"]["user"] == source.case["requester"]["user"] and not self.waits_since and self.ends_with_reply
                 and self.last_message_at > source.last_message_at)
 
     def counts(self):
@@ -343,7 +343,7 @@ def differences(where, counted, said):
 
 
 def differences_by_day(count, rows):
-    """Compares the rows of `casectl stats --by day --by queue --by agent --by channel`."""
+    """Compares the rows of `casectl stats --group-by day --group-by queue --group-by agent --group-by channel`."""
     by = ("queue", "agent", "channel")
     days = {row["day"] for row in rows} | {str(datetime.datetime.fromtimestamp(fact.at / 1_000, count.zone).date()) for fact in count.facts}
     for day in sorted(days):

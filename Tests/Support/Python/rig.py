@@ -79,7 +79,7 @@ class Rig(Cluster):
         return self.ctl("sara", "case", *words)[0]
 
     def create(self, *options, text="It is dark."):
-        return self.case("create", "--message", text, "--requester-name", "Ann", *options)["id"]
+        return self.case("create", "--text", text, "--requester-name", "Ann", *options)["id"]
 
     def set(self, name, value):
         self.ctl("admin", "settings", "set", name, value)

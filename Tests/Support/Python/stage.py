@@ -82,7 +82,7 @@ class Node:
         return sum(int(line.split()[-1]) for line in lines if line.startswith("casecluster_calls_total{") and "Watch" not in line)
 
     def link(self, name):
-        secret = self.ctl("token", "issue", name, "--once")[0]["secret"]
+        secret = self.ctl("token", "issue", name, "--single-use")[0]["secret"]
         return f"{self.address}/signin#{secret}"
 
 
@@ -170,7 +170,7 @@ class Floor:
     def __init__(self, node, browser):
         self.node = node
         node.ctl("agent", "add", "door", "--role", "intake")
-        node.ctl("agent", "set", "eva", "--maximum", "1000")
+        node.ctl("agent", "set", "eva", "--case-limit", "1000")
         self.tokens = {name: node.ctl("token", "issue", name)[0]["secret"] for name in ("eva", "sam", "door")}
         self.eva = Screen(browser, node.link("eva"))
         self.count = 0
@@ -185,7 +185,7 @@ class Floor:
                 f"From: Kim Ek <kim@kund.example>\nTo: support@example.com\nSubject: {subject}\n"
                 f"Message-ID: <{self.count}@kund.example>\n{thread}\n{text}\n"
             )
-        return [made["id"] for made in self.node.ctl("intake", "mail", str(folder), token=self.tokens["door"])]
+        return [made["id"] for made in self.node.ctl("intake", "email", str(folder), token=self.tokens["door"])]
 
     def mail(self, subject, answers=None, text="Please help."):
         """A mail comes in. Returns its case, and its own number."""
@@ -193,7 +193,7 @@ class Floor:
 
     def open(self, subject, view="mine"):
         case, number = self.mail(subject)
-        self.node.ctl("case", "take", case, token=self.tokens["eva"])
+        self.node.ctl("case", "assign-to-me", case, token=self.tokens["eva"])
         self.eva.page.goto(f"{self.node.address}/desk/{view}/{case}")
         return case, number
 

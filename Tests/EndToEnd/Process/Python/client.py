@@ -92,7 +92,7 @@ def work(channel):
         requester=model.Requester(name="Ödla", address="odla@example.com"),
         priority=model.PRIORITY_HIGH,
         tags=["lunch"],
-        as_owner=True,
+        assign_to_me=True,
     )
     receipt = stub.Create(request, **call)
     again = stub.Create(request, **call)

@@ -1,4 +1,4 @@
-"""Counts again what `casectl stats --by queue --by agent --by channel` says, from what `casectl export` wrote.
+"""Counts again what `casectl stats --group-by queue --group-by agent --group-by channel` says, from what `casectl export` wrote.
 
 usage: statistics_check.py EXPORT STATISTICS, both with a JSON object a line. Both queues have an SLA target of an answer in a second and a
 solution in three, at all hours, and days are those of UTC.
