@@ -447,7 +447,7 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
         case .merge: 2
         case .undoMerge: 3
         case .forget: 4
-        case .reappear: 440
+        case .reappear: 5
         }
     }
 
@@ -469,7 +469,7 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
             writer.nest(4, since: end)
         case .reappear:
             let end = writer.count
-            writer.nest(440, since: end)
+            writer.nest(5, since: end)
         }
     }
 
@@ -489,7 +489,7 @@ package enum ProfileAction: Hashable, Sendable, ProtoMessage {
             self = .forget(try reader.repeated(1))
             try reader.leave(outer)
             try reader.advance()
-        case 440:
+        case 5:
             let outer = try reader.enter()
             self = .reappear
             try reader.leave(outer)
