@@ -1,5 +1,5 @@
 apiVersion: v2
 name: casecluster
-description: A case system for contact centres. Deploy/Guide/operations/kubernetes.md explains the chart.
+description: A case system for contact centers. Deploy/Guide/operations/kubernetes.md explains the chart.
 type: application
 version: 1.0.0

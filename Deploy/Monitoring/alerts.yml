@@ -165,7 +165,7 @@ groups:
           description: Check in casectl token list and casectl audit list whether a program's token has expired or was revoked.
           runbook: Deploy/Guide/operations/running.md#credentials
 
-  - name: casecluster-mail
+  - name: casecluster-email
     interval: 10s
     rules:
       - alert: CaseClusterRelayDown
@@ -175,8 +175,8 @@ groups:
         for: 10s
         labels: {severity: critical}
         annotations:
-          summary: "Mail to customers does not leave, because the relay is unreachable or refuses the sign-in."
-          description: casectl email list shows the reason. Mail is tried again for two days.
+          summary: "Emails to customers do not leave, because the relay is unreachable or refuses the sign-in."
+          description: casectl email list shows the reason. Each email is tried again for two days.
           runbook: Deploy/Guide/mail.md#answers
 
       - alert: CaseClusterEmailWaiting
@@ -184,7 +184,7 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "A mail to a customer has waited for {{ $value | humanizeDuration }}."
+          summary: "An email to a customer has waited for {{ $value | humanizeDuration }}."
           description: casectl email list shows the reason. Remove the cause, and run casectl email retry.
           runbook: Deploy/Guide/mail.md#answers
 
@@ -195,7 +195,7 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "The relay refuses more than a fifth of the mail to customers for good."
+          summary: "The relay rejects more than a fifth of the emails to customers for good."
           description: Read the relay's reason in its log or on the cases, which are back with their assignees.
           runbook: Deploy/Guide/mail.md#answers
 
@@ -204,8 +204,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} mailboxes can't be read, so their mail becomes no cases."
-          description: casectl mailbox list shows the reason. After a change of password, connect the mailbox again. Its mail stays in the inbox.
+          summary: "{{ $value }} mailboxes can't be read, so their emails become no cases."
+          description: casectl mailbox list shows the reason. After a change of password, connect the mailbox again. Its emails stay in the inbox.
           runbook: Deploy/Guide/mail.md#connecting-a-mailbox
 
       - alert: CaseClusterWebhookFailing
@@ -221,8 +221,8 @@ groups:
         expr: sum by (job) (increase(casecluster_mailbox_problems_total{kind="rejected"}[1h])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "A mail in a mailbox became no case."
-          description: casectl intake rejected shows the reason. The mail is in the mailbox's folder Rejected.
+          summary: "An email in a mailbox became no case."
+          description: casectl intake rejected shows the reason. The email is in the mailbox's folder Rejected.
           runbook: Deploy/Guide/mail.md#connecting-a-mailbox
 
   - name: casecluster-cases
@@ -242,7 +242,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "No nightly run has finished for more than a day."
+          summary: "No archive run has finished for more than a day."
           description: Look at casectl cluster archive-runs, and for a shard without a leader in casectl cluster status.
           runbook: Deploy/Guide/operations/running.md#monitoring
 
@@ -291,6 +291,6 @@ groups:
         for: 30m
         labels: {severity: critical}
         annotations:
-          summary: "The restored cluster sends no mail and fires no timer."
+          summary: "The restored cluster sends no email and fires no timer."
           description: Run casectl cluster open.
           runbook: Deploy/Guide/operations/backup.md#restoring

@@ -14,12 +14,12 @@ import wave
 
 from cluster import PATIENCE_SECONDS, ROOT, reservations, reserve_ports, until
 
-CENTRE = "+46846500400"
+HOTLINE = "+46846500400"
 SCENARIOS = pathlib.Path(__file__).parent / "Sip"
 
 
 def report(url, event, call, caller="0701234567", **fields):
-    form = urllib.parse.urlencode({"event": event, "callId": call, "direction": "in", "from": caller, "to": CENTRE} | fields)
+    form = urllib.parse.urlencode({"event": event, "callId": call, "direction": "in", "from": caller, "to": HOTLINE} | fields)
     with urllib.request.urlopen(url, form.encode(), PATIENCE_SECONDS) as response:
         assert (response.status, response.read()) == (200, b"{}")
 
@@ -84,7 +84,7 @@ class Exchange:
             process.kill()
             process.wait()
 
-    def call(self, name, caller, to=CENTRE, answered_at=None, times=1):
+    def call(self, name, caller, to=HOTLINE, answered_at=None, times=1):
         """Makes calls that are answered at an extension, or else given up. Their IDs are NAME-1, NAME-2 and so on."""
         callee, own = ("agent-answers", "caller-talks") if answered_at else ("agent-rings", "caller-gives-up")
         with self.phone(callee, 1, times, "-key", "extension", answered_at or "400"):

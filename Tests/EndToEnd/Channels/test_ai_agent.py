@@ -9,7 +9,7 @@ import pytest
 from cluster import NODES, until
 
 AI = "AI agent"
-# Name: title, text, example question and switches.
+# Slug: title, text, example question and switches.
 ARTICLES = {
     "fuse": ("Change a fuse", "Turn the lamp **off**, and change the fuse.", "My lamp is dark and the fuse has blown", "--public", "--ai-approved"),
     "parcel": ("Track a parcel", "Follow the link in your receipt.", "Where is my parcel with the shade", "--public", "--ai-approved"),
@@ -18,13 +18,13 @@ ARTICLES = {
 DARK = ARTICLES["fuse"][2]
 
 
-class Centre:
+class HelpDesk:
     """A queue with the AI agent, and callers who repeat a call under its key while nodes fail."""
 
     def __init__(self, cluster, protocol, relay, nodes):
         self.cluster, self.protocol, self.nodes = cluster, protocol, list(nodes)
-        for name, (title, text, question, *switches) in ARTICLES.items():
-            self.ctl("article", "add", name, "--title", title, "--text", text, "--question", question, *switches)
+        for slug, (title, text, question, *switches) in ARTICLES.items():
+            self.ctl("article", "add", slug, "--title", title, "--text", text, "--question", question, *switches)
         self.ctl("queue", "set", "default", "--address", "support@example.com", "--ai-agent")
         self.ctl("widget", "add", "shop")
         for setting in (("email-relay", relay.url), ("public-url", "https://desk.example.com"), ("ai-chat-wait", "1m"), ("visitor-cases", "300"),
@@ -51,19 +51,19 @@ class Centre:
                 assert error.code() in (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.DEADLINE_EXCEEDED), error
         return until(method, attempt)[0]
 
-    def begin(self, text):
-        return self.call("Visitors", "Begin", "BeginRequest", None, widget="shop", key=secrets.token_hex(), text=text)
+    def start(self, text):
+        return self.call("Visitors", "Start", "StartRequest", None, widget="shop", idempotency_key=secrets.token_hex(), text=text)
 
-    def history(self, case):
-        return self.call("Cases", "History", "HistoryRequest", self.tokens["sam"], case_id=case).entries
+    def entries(self, case):
+        return self.call("Cases", "ListEntries", "ListEntriesRequest", self.tokens["sam"], case_id=case).entries
 
     def settled(self, case):
         """Waits until the AI agent has had its turn. Returns why it escalated, if it did, and its public messages."""
         def done():
-            entries = self.history(case)
+            entries = self.entries(case)
             reasons = [self.model.HandOverReason.Name(entry.hand_over).removeprefix("HAND_OVER_REASON_") for entry in entries if entry.hand_over]
-            turns = [entry.actor for entry in entries if entry.actor == AI or entry.role == self.model.ROLE_REQUESTER]
-            sent = [entry.text for entry in entries if entry.actor == AI and entry.kind == self.model.ENTRY_KIND_COMMENT]
+            turns = [entry.author.id for entry in entries if entry.author.id == AI or entry.role == self.model.ROLE_REQUESTER]
+            sent = [entry.text for entry in entries if entry.author.id == AI and entry.kind == self.model.ENTRY_KIND_REPLY]
             return (reasons or turns[-1:] == [AI]) and ("".join(reasons), sent)
         return until(f"the AI agent has handled {case}", done, seconds=120)
 
@@ -71,18 +71,18 @@ class Centre:
 @pytest.mark.parametrize("deaths", [1, pytest.param(2, marks=pytest.mark.release(job="channels"))])
 def test_no_chat_gets_two_answers_or_none_when_the_coordinator_dies(cluster, protocol, relay, deaths):
     cluster.start(NODES, "--shards", "3", *cluster.peers())
-    centre = Centre(cluster, protocol, relay, NODES)
+    desk = HelpDesk(cluster, protocol, relay, NODES)
     until("all nodes are members", lambda: None not in cluster.versions()[1])
 
     def create(number):
         text = DARK if number % 2 else "Hi"
-        return text, centre.begin(text).case_id
+        return text, desk.start(text).id
 
     with concurrent.futures.ThreadPoolExecutor(16) as threads:
         made = []
         for _ in range(deaths):
             victim = until("there is a coordinator", lambda: cluster.ctl("admin", "cluster", "status")[0]["coordinator"])
-            centre.nodes = [node for node in NODES if node != victim]
+            desk.nodes = [node for node in NODES if node != victim]
             made += [threads.submit(create, number) for number in range(len(made), len(made) + 100)]
             made[-60].result()
             cluster.stop(victim, signal.SIGKILL)
@@ -93,6 +93,6 @@ def test_no_chat_gets_two_answers_or_none_when_the_coordinator_dies(cluster, pro
     assert len({case for _, case in cases}) == 100 * deaths
     # The second round finds an answer that was repeated late.
     for text, case in cases * 2:
-        reason, sent = centre.settled(case)
+        reason, sent = desk.settled(case)
         # On a slow machine, two minutes may have passed since the answer.
-        assert reason in ("", "SILENCE") and len(sent) == 1 and ("Change a fuse" in sent[0]) == (text == DARK), case
+        assert reason in ("", "NO_REPLY") and len(sent) == 1 and ("Change a fuse" in sent[0]) == (text == DARK), case

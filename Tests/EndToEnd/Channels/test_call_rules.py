@@ -3,7 +3,7 @@ import concurrent.futures
 import itertools
 import signal
 
-from telephone import CENTRE, leave_voicemail, report, tone
+from telephone import HOTLINE, leave_voicemail, report, tone
 
 from cluster import DESK, NODES, PATIENCE_SECONDS, Cluster, until
 
@@ -14,7 +14,7 @@ def staff(cluster):
     """Adds the hotline's queue, Eva at extension 201, a supervisor and the phone system."""
     cluster.ctl("admin", "settings", "set", "country-code", "46")
     cluster.ctl("admin", "team", "add", "phones")
-    cluster.ctl("admin", "queue", "add", "hotline", "--team", "phones", "--address", CENTRE)
+    cluster.ctl("admin", "queue", "add", "hotline", "--team", "phones", "--address", HOTLINE)
     cluster.add("eva", "--team", "phones", "--phone", "201", "--phone", "08-465 004 01", "--case-limit", "1")
     cluster.add("sam", "--role", "supervisor", "--team", "phones", "--display-name", "Sam Berg")
     cluster.add("pbx", "--role", "intake")
@@ -58,6 +58,6 @@ def test_all_orders_sent_twice_across_a_kill_give_the_same_case():
                 return len(found) >= len(EVENTS) and found
             found = until("newCall has come too", entries)
             assert sorted(entry["field"] for entry in found) == sorted(EVENTS)
-            assert [file["bytes"] for entry in found for file in entry["attachments"]] == [len(sound)]
+            assert [attachment["size"] for entry in found for attachment in entry["attachments"]] == [len(sound)]
             assert case["title"] == f"Call from {case['requester']['phone']}"
         list(pool.map(check, cases))

@@ -35,8 +35,8 @@ class Desk:
         node.ctl("settings", "set", "visitor-lines", "1000")
         admin = Api(cluster, "admin")
         for number in range(people):
-            admin("Directory/PutUser", user={"name": f"agent{number}", "role": "ROLE_AGENT", "teams": ["support"]})
-            admin("Directory/PutSavedReply", reply={"name": f"Reply {number}", "text": "Thank you for your patience. " * 10})
+            admin("Directory/PutUser", user={"name": f"agent{number}", "role": "agent", "teams": ["support"]})
+            admin("Directory/PutSavedReply", saved_reply={"name": f"Reply {number}", "text": "Thank you for your patience. " * 10})
         self.eva = Screen(browser, node.link("eva"))
         self.eva.set_availability("Available")
         self.ann, self.count = Visitor(node, "My parcel has not come", name="Ann Lind"), 0

@@ -170,13 +170,13 @@ def test_a_hundred_updates_leave_the_page_alone(node, eva):
     page.on("request", lambda request: "only=case" in request.url and fetched.append(request.url))
     for number in range(100):
         if number % 25 == 10:
-            sam("Cases/Execute", caseId=ann.case, note={"text": f"Word {number}."})
+            sam("Cases/Execute", case_id=ann.case, note={"text": f"Word {number}."})
         else:
             ann.post("lines", text=f"Word {number}.")
         page.wait_for_function("words => document.querySelector('#log').textContent.includes(words)", arg=f"Word {number}.")
     assert page.evaluate("updates") >= 100
     assert len(fetched) < 20, "a line comes with the stream"
-    sam("Cases/Execute", caseId=ann.case, update={"priority": "PRIORITY_HIGH"})
+    sam("Cases/Execute", case_id=ann.case, update={"priority": "high"})
     eva.see("High", "#customer dd summary:has(.soon)")
     node.ctl("case", "redact", ann.case, "--words", "parcel", token=sam.token)
     eva.see("My XXXXXX has not come")

@@ -98,7 +98,7 @@ class Agent:
     def reply(self, case, texts, seconds):
         for text in texts:
             self.written[text] = time.time()
-            request = self.messages.ExecuteRequest(idempotency_key=text, case_id=case, comment={"text": text})
+            request = self.messages.ExecuteRequest(idempotency_key=text, case_id=case, reply={"text": text})
             until(text, lambda: self.attempt(request))  # noqa: B023
             time.sleep(max(0, self.written[text] + seconds - time.time()))
 
@@ -161,7 +161,7 @@ def test_every_line_arrives_once_and_in_order_while_nodes_die(cluster, balancer,
         delays = []
         for chat, frame in enumerate(frames):
             shown, written = frame.evaluate("shown"), frame.evaluate("written") | desk.evaluate("written") | sam.written
-            stored = [entry["text"] for entry in cluster.ctl("sam", "case", "history", cases[chat]) if entry["kind"] == "comment"]
+            stored = [entry["text"] for entry in cluster.ctl("sam", "case", "history", cases[chat]) if entry["kind"] == "reply"]
             assert [text for text, _ in shown] == stored
             for author in "visitor", "agent":
                 assert [text for text in stored if text.startswith(author)] == texts(author, chat, range(numbers.stop))

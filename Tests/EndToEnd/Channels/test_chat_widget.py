@@ -69,7 +69,7 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     assert not stored(ann.page.main_frame) and not stored(inner(ann))
     keyboard.press("Enter")
     case = sam.case("My lamp <b>flickers</b>")
-    assert sam.do("show", case)[0]["requester"]["address"] == "ann@example.com"
+    assert sam.do("show", case)[0]["requester"]["email"] == "ann@example.com"
     assert f"{shop.address.removeprefix('http://')}/hostile" in str(sam.do("show", case)[0]["channel_info"])
     ann.see("Replies that you miss here go to ann@example.com.")
 
@@ -94,7 +94,7 @@ def test_a_whole_chat_is_light_accessible_and_works_by_keyboard(node, browser, s
     check_accessibility(inner(ann))
     keyboard.press("Enter")
     ann.see("Thank you for your rating.")
-    assert sam.do("show", case)[0]["survey"]["rating"] == 4
+    assert sam.do("show", case)[0]["satisfaction_rating"]["rating"] == 4
 
     expect(ann.box).to_be_focused()
     keyboard.type("Now the switch is stuck\nsince today\n")
@@ -147,7 +147,7 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
     ann.see("Reconnecting")
     node.start()
     ann.has(*(lines := [*lines, "while the node is down", "and after that"]))
-    sam.do("comment", case, "Is it plugged in?")
+    sam.do("reply", case, "Is it plugged in?")
     for tab in ann, tabs[0]:
         tab.has(*lines, "Is it plugged in?")
     assert sam.read(case) == [*lines, "Is it plugged in?"]
@@ -159,7 +159,7 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
     expect(ann.frame.locator("#question")).to_be_hidden()
     ann.box.fill("One more thing")
     ann.see("Thank you for your rating.")
-    assert sam.do("show", case)[0]["survey"]["rating"] == 5
+    assert sam.do("show", case)[0]["satisfaction_rating"]["rating"] == 5
 
     # The visitor of a merged chat keeps their lines, and can still be answered.
     ann.say("One more thing")
@@ -168,7 +168,7 @@ def test_no_line_is_lost_or_doubled_by_lost_responses_tabs_pages_or_a_restart(no
     ann.see("We handle this together with another case.")
     ann.say("The switch is stuck too")
     expect(ann.frame.locator("#sent")).to_be_visible()
-    sam.do("comment", sam.case("The switch is stuck too"), "Yes")
+    sam.do("reply", sam.case("The switch is stuck too"), "Yes")
     ann.has(*lines, "Is it plugged in?", "Plug it in.", "One more thing", "The switch is stuck too", "Yes")
     assert sam.read(target)[-1] == "The switch is stuck too"
 
@@ -191,7 +191,7 @@ def test_a_suspended_chat_promises_no_reply_and_goes_on_once_it_is_restored(node
     ann.see("This one will be sent after that", "#alert")
 
     [case] = sam.do("list", "--status", "deleted", "--tag", "suspended")
-    assert case["requester"]["address"] == "ann@kund.example"
+    assert case["requester"]["email"] == "ann@kund.example"
     sam.do("restore", case["id"])
     ann.page.reload()
     ann.has("My lamp flickers", "It is order 1042")
@@ -231,10 +231,10 @@ def test_attachments_typing_an_address_and_limits_work_without_storage(node, bro
     ann.frame.get_by_role("textbox", name="Email address").fill("ann@example.com")
     ann.frame.get_by_role("button", name="Save").click()
     ann.see("Replies that you miss here go to ann@example.com.")
-    assert sam.do("show", case)[0]["requester"]["address"] == "ann@example.com"
+    assert sam.do("show", case)[0]["requester"]["email"] == "ann@example.com"
 
     (tmp_path / "switch.png").write_bytes(PIXEL)
-    sam.do("comment", case, "Press **here**: ![The switch](attachment:switch.png)", "--attach", str(tmp_path / "switch.png"))
+    sam.do("reply", case, "Press **here**: ![The switch](attachment:switch.png)", "--attach", str(tmp_path / "switch.png"))
     expect(ann.frame.locator(".bubble img[alt='The switch']")).to_have_js_property("naturalWidth", 1)
     expect(ann.frame.get_by_role("button", name="switch.png")).to_have_count(0)
 
@@ -340,7 +340,7 @@ def test_a_chat_follows_its_person_and_nobody_else(node, browser, shop, sam):
     for tab in ann, other_tab:
         tab.button.click()
     phone.button.click()
-    sam.do("comment", case, "Is it plugged in?")
+    sam.do("reply", case, "Is it plugged in?")
     expect(ann.button).to_have_text("1")
     assert ann.page.evaluate("""jwt => {
         const root = document.querySelector("casecluster-chat").shadowRoot, frame = root.querySelector("iframe");

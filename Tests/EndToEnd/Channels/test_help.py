@@ -33,4 +33,4 @@ def test_the_help_center_is_accessible_and_the_form_suggests_while_one_types(nod
     page.locator("footer button").click()
     expect(page.get_by_role("heading")).to_have_text("Tack")
     [case] = sam.do("list")
-    assert [file["file_name"] for entry in sam.do("history", case["id"]) for file in entry["attachments"]] == ["lampa å.txt"]
+    assert [attachment["file_name"] for entry in sam.do("history", case["id"]) for attachment in entry["attachments"]] == ["lampa å.txt"]

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 from playwright.sync_api import expect
-from telephone import CENTRE, Exchange, leave_voicemail, report, tone
+from telephone import HOTLINE, Exchange, leave_voicemail, report, tone
 
 from cluster import DESK, NODES, ROOT, until
 from stage import Screen
@@ -26,7 +26,7 @@ class Line:
         self.url = f"{node.address}/calls/{self.token}"
 
     def cases(self):
-        return self.node.ctl("case", "list", "--channel", "call", token=self.sam)
+        return self.node.ctl("case", "list", "--channel", "phone", token=self.sam)
 
     def case(self, call, state, **facts):
         """Waits for the case whose latest call has this ID, state and facts."""
@@ -107,19 +107,19 @@ def test_a_call_rings_at_the_desk_opens_for_who_answers_and_leaves_a_voicemail(n
     part = page.request.get(address, headers={"Range": "bytes=1048570-1048589"})
     assert (part.status, part.headers["content-type"], part.body()) == (206, "audio/wav", sound[1048570:1048590])
 
-    # The caller has no address, so resolving needs no message.
+    # The caller has no email address, so resolving needs no message.
     page.locator(".moves").get_by_text("Resolve", exact=True).first.click()
     until("the call back is resolved", lambda: line.case("c5", "missed")["status"] == "resolved")
 
 
 def test_the_guides_ai_receptionist_answers_adds_its_transcript_and_escalates(node, line):
-    node.ctl("queue", "set", "support", "--address", CENTRE)
+    node.ctl("queue", "set", "support", "--address", HOTLINE)
     section = (ROOT / "Deploy/Guide/telephone.md").read_text().split("\n## An AI receptionist\n")[1].split("\n## ")[0]
     setup, recipe = re.findall(r"^```sh\n(.*?)^```", section, re.M | re.S)
     token = [node.ctl(*command.split()[1:]) for command in setup.splitlines()][-1][0]["secret"]
     # The second call joins the case, which people have by then.
     for call in ("c1", "c2"):
-        values = {"DESK": node.address, "WEBHOOK": line.url, "TOKEN": token, "CALL": call, "FROM": ANN, "TO": CENTRE, "no_proxy": "*"}
+        values = {"DESK": node.address, "WEBHOOK": line.url, "TOKEN": token, "CALL": call, "FROM": ANN, "TO": HOTLINE, "no_proxy": "*"}
         subprocess.run(["sh", "-e"], input=recipe, text=True, env=os.environ | values, check=True)
         case = line.case(call, "ended", agent="receptionist")
         assert case["status"] in ("escalated", "assigned")
