@@ -50,7 +50,7 @@ def test_emailed_links_are_kept_nowhere(cluster, post):
     for mail in mails:
         reply.add_attachment(mail)
     post.send(reply)
-    until("all three emails are imported", lambda: len(post.files("help", "Cases") + post.files("help", "Refused")) == 3)
+    until("all three emails are imported", lambda: len(post.files("help", "Cases") + post.files("help", "Rejected")) == 3)
     until("the server's own copy is deleted", lambda: not any(".test" in path.name for path in post.files("help", "Sent")))
     assert [mail["To"] for mail in until("the reply's copy", lambda: post.mails("help", "Sent"))] == ["Ann Ek <ann@kund.example>"]
     cluster.stop(1)

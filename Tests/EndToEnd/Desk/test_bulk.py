@@ -91,7 +91,8 @@ def test_selected_cases_are_answered_once_and_the_others_are_named(node, browser
     expect(page.locator(f"#case-{invoice} input")).to_be_checked()
 
     def replies(case):
-        return [entry["text"] for entry in node.ctl("case", "history", case, token=sam) if entry["kind"] == "comment" and entry["actor"] == "eva"]
+        entries = node.ctl("case", "history", case, token=sam)
+        return [entry["text"] for entry in entries if entry["kind"] == "reply" and entry["author"]["id"] == "eva"]
     assert [replies(case) for case in (broadband, contract, address, invoice)] == [
         ["Hello Ann, it works again."], ["Hello Ann, it works again."], ["Hello Elin, it works again."], []]
     until("three emails", lambda: sum("works again" in text(mail) for _, mail in outbox) == 3)

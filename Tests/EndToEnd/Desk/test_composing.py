@@ -29,7 +29,7 @@ def test_a_reply_reaches_the_people_named_above_it(node, browser, intake_token):
     sam.see("ben@kund.example", "#people")
     sam.page.get_by_label("Leave out cia@kund.example").check(force=True)
     sam.write("Press the button.")
-    # The customer's next mail adds a Cc address, which is offered but not added. The address that the agent removed
+    # The customer's next email adds a Cc address, which is offered but not added. The address that the agent removed
     # earlier must not come back.
     mail = mail.replace("cia@", "dan@kund.example, cia@").replace("<copies@", "<more@").replace("is dead", "is still dead")
     node.ctl("intake", "email", "-", token=intake_token, given=f"In-Reply-To: <copies@kund.example>\n{mail}")
@@ -38,7 +38,7 @@ def test_a_reply_reaches_the_people_named_above_it(node, browser, intake_token):
     sam.send("Send and keep open")
     sam.see("Press the button.")
     expect(sam.page.locator("#people")).not_to_contain_text("cia@kund.example")
-    assert node.ctl("case", "show", case, token=node.ctl("token", "issue", "sam")[0]["secret"])[0]["copies"] == [
+    assert node.ctl("case", "show", case, token=node.ctl("token", "issue", "sam")[0]["secret"])[0]["cc"] == [
         "ben@kund.example", "dan@kund.example",
     ]
     # A visitor who waits in a chat gets each line at once.
@@ -59,7 +59,7 @@ def test_a_note_and_a_reply_keep_their_own_drafts(node, browser, intake_token):
     sam = Screen(browser, node.link("sam"), locale="en")
     page, token = sam.page, node.ctl("token", "issue", "sam")[0]["secret"]
     field = page.locator("#composer textarea")
-    node.ctl("reply", "set", "Greeting", "--text", "Dear {customer}")
+    node.ctl("saved-reply", "set", "Greeting", "--text", "Dear {customer}")
 
     def opened(headers, text="The line is dead.", sender="Ann <ann@kund.example>"):
         mail = f"From: {sender}\nTo: support@example.com\nMessage-ID: <composing-{next(numbers)}@kund.example>\n{headers}\n{text}\n"

@@ -66,7 +66,7 @@ def test_a_customer_follows_links_from_emails_and_loses_no_text(node, browser, o
     page.goto(emailed("/case/rate/2"), wait_until="commit")
     expect(page.get_by_role("radio", name="Bad", exact=True)).to_be_checked()
     kim.settle()
-    assert node.ctl("case", "show", case, token=sam)[0]["survey"] is None
+    assert node.ctl("case", "show", case, token=sam)[0]["satisfaction_rating"] is None
     look(pictures, kim, "customer-rating")
     page.get_by_role("button", name="Send rating").click()
     kim.see("Thank you for your rating.", "#answer")

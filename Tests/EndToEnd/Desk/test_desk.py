@@ -26,7 +26,7 @@ NO_REFRESH = "const later = setTimeout; window.setTimeout = (run, wait, ...rest)
 def test_a_case_is_live_on_three_screens_from_question_to_rating(node, browser, samples, pictures):
     """A customer asks, two agents help, and it ends."""
     node.ctl("requester", "add", "ann", "--email", "ann@kund.example", "--display-name", "Ann Berg")
-    node.ctl("reply", "set", "Socket", "--text", "Hello {customer}! Which socket is it?")
+    node.ctl("saved-reply", "set", "Socket", "--text", "Hello {customer}! Which socket is it?")
     ann = Screen(browser, node.link("ann"))
     eva, sam = (Screen(browser, link) for link in samples)
     for staff in (eva, sam):
@@ -127,7 +127,7 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
     tokens = {name: node.ctl("token", "issue", name)[0]["secret"] for name in ("eva", "sam", "bo")}
     screens = [Screen(browser, node.link("eva")) for _ in range(4)]
     screens.append(Screen(browser, node.link("sam"), locale="sv"))
-    views = ["mine", "waiting", "queue.phones", "solved", "assignee.bo"]
+    views = ["mine", "unassigned", "queue.phones", "resolved", "assignee.bo"]
     for screen, view in zip(screens, views):
         screen.page.add_init_script(NO_REFRESH)
         screen.page.goto(f"{node.address}/desk/{view}")
@@ -156,7 +156,7 @@ def test_a_live_list_equals_a_fresh_one(node, browser, samples):
             continue
         case = chance.choice(cases)
         words = chance.choice([
-            ("take",), ("take",), ("comment", "--text", f"Word {number}"), ("note", "--text", "A note"),
+            ("assign-to-me",), ("assign-to-me",), ("reply", "--text", f"Word {number}"), ("note", "--text", "A note"),
             ("park", "--text", "parts"), ("resume",), ("escalate", "--text", "hard", "--to-supervisor"),
             ("transfer-to-queue", "--to", "billing"), ("transfer-to-queue", "--to", "phones"),
             ("resolve", "--note", "done", "--text", "Done."), ("reopen", "--text", "no"),

@@ -72,5 +72,5 @@ def test_email_is_read_without_being_parsed_again(cluster):
         request = urllib.request.Request(f"{node.address}/cases/{case}/entries/{number}/{part}", headers={"Cookie": f"session={sara}"})
         return urllib.request.urlopen(request, timeout=60).read()
     with concurrent.futures.ThreadPoolExecutor(6) as pool:
-        assert set(pool.map(fetch, ["files/0"] * 6)) == {b"E27"}
+        assert set(pool.map(fetch, ["attachments/1"] * 6)) == {b"E27"}
     assert fetch("text").endswith(b"> Which one? https://desk.example/case#[removed]")

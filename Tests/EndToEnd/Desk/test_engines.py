@@ -116,7 +116,7 @@ def write_an_email(browser, node, site, outbox):
 
 def hold_a_chat(browser, node, site):
     node.ctl("widget", "add", "shop", "--queue", "support", "--site", site.address)
-    key = max(map(str, node.ctl("widget", "key", "shop")[0].values()), key=len)
+    key = node.ctl("widget", "key", "shop")[0]["key"]
     settle(browser)
     browser.click("#availability summary")
     browser.click("#availability [data-command='Available']")
@@ -159,7 +159,7 @@ def hold_a_chat(browser, node, site):
     node.cluster.issue("sam")
     sam, case = Api(node.cluster, "sam"), browser.run("document.querySelector('#composer').dataset.case")
     for number in range(100):
-        sam("Cases/Execute", caseId=case, note={"text": f"Note {number}."})
+        sam("Cases/Execute", case_id=case, note={"text": f"Note {number}."})
         browser.see(f"Note {number}.", "#log")
     assert browser.run("document.activeElement === window.field && window.field.innerText.trim()") == "Then"
 

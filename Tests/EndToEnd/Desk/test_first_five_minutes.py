@@ -109,7 +109,7 @@ def follow_the_checklist(mia, node, pictures):
     mia.click("Use this address")
     mia.has_done(3)
     mia.click("Set hours")
-    mia.page.locator("[name=hours]").select_option("weekly")
+    mia.page.locator("[name=business-hours]").select_option("weekly")
     mia.click("Save")
     mia.has_done(4)
     mia.click("Set targets")

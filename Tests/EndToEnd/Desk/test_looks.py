@@ -32,7 +32,7 @@ def open_each(page, within, pressed):
 
 
 def test_every_form_opens_inside_the_window(node, browser, floor, outbox):
-    node.ctl("reply", "set", "Thanks", "--text", "Thank you, {customer}!")
+    node.ctl("saved-reply", "set", "Thanks", "--text", "Thank you, {customer}!")
     case, _ = floor.open("Broadband down since last night")
     sam = Screen(browser, node.link("sam"))
     for width, height in ((1440, 900), (1024, 768), (390, 800)):
@@ -57,7 +57,8 @@ def test_pages_are_accessible_and_show_local_times(node, browser, samples, pictu
     chat = node.ctl("intake", "chat", str(ROOT / "Deploy/Samples/11-chat-move-house.json"), "--queue", "support")[0]["id"]
     node.ctl("agent", "set", "sam", "--admin")
     node.ctl("backup", "create", str(node.work / "backup"))
-    node.ctl("article", "add", "bulb", "--title", "Change the bulb", "--question", "How do I change the bulb?", "--text", "Turn it.", "--public", "--ai-approved")
+    node.ctl("article", "add", "bulb", "--title", "Change the bulb", "--question", "How do I change the bulb?",
+             "--text", "Turn it.", "--public", "--ai-approved")
     node.ctl("queue", "set", "support", "--ai-agent")
     node.ctl("widget", "add", "lamps", "--queue", "support")
     node.ctl("settings", "set", "ai-chat-wait", "60s")
@@ -77,7 +78,7 @@ def test_pages_are_accessible_and_show_local_times(node, browser, samples, pictu
     page.locator("[name=kind]").select_option("choice")
     expect(page.locator("[name=choices]")).to_be_visible()
     eva, admin = Screen(browser, node.link("eva")), Screen(browser, f"{node.address}/signin#{node.token}")
-    for screen, path in ((eva, "new"), (sam, "desk/unassigned"), (sam, "board"), (admin, "settings/people")):
+    for screen, path in ((eva, "new"), (sam, "desk/unassigned"), (sam, "dashboard"), (admin, "settings/people")):
         screen.page.goto(f"{node.address}/{path}")
         assert not [fault for fault in faults(screen.page) if fault[0] in ("serious", "critical")], path
 

@@ -42,7 +42,7 @@ def test_a_macros_steps_stay_with_its_draft(floor, pictures):
     page.keyboard.type("To billing macro")
     page.keyboard.press("Enter")
     expect(steps).to_have_text(["Add tag moved", "Transfer to Billing"])
-    eva.press("Send")
+    eva.send()
     eva.see("Nothing was sent, because “Transfer to billing” was refused. That is not possible in the case's current status.", "body")
     pictures(eva, "macro-refused")
     expect(steps).to_have_text(["Add tag moved", "Transfer to Billing"])

@@ -1,4 +1,4 @@
-"""From a new node to answered mail with files, by the desk alone; then a customer's files, and hostile HTML."""
+"""From a new node to an answered email with attachments, by the desk alone; then a customer's attachments, and hostile HTML."""
 import itertools
 
 import pytest

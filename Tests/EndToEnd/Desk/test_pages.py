@@ -81,7 +81,7 @@ def company(node, relay):
     node.ctl("field", "add", "plan", "--display-name", "Тариф", "--choice", "Дом", "--choice", "Офис")
     node.ctl("article", "add", "lamp", "--title", "Нет связи", "--text", "Замените предохранитель.", "--written-in", "ru")
     node.ctl("article", "set", "lamp", "--public", "--ai-approved", "--question", "Ничего не работает")
-    node.ctl("reply", "set", "Спасибо", "--text", "Спасибо, {customer}!")
+    node.ctl("saved-reply", "set", "Спасибо", "--text", "Спасибо, {customer}!")
     node.ctl("agent", "add", "mia", "--team", "default", "--display-name", "Мия Эк", "--role", "supervisor", "--admin", "--email", "mia@example.com")
     node.ctl("agent", "add", "eva", "--team", "default", "--display-name", "Ева Линд", "--email", "eva@example.com")
     node.ctl("requester", "add", "ann", "--email", "ann@kund.example", "--display-name", "Анна Берг")
@@ -89,10 +89,10 @@ def company(node, relay):
     histories = [
         [["update", "--priority", "urgent"]],
         [["escalate", "--to-supervisor"]],
-        [["comment", "Какая лампа горит?"], ["note", "Снова."], ["park"]],
+        [["reply", "Какая лампа горит?"], ["note", "Снова."], ["park"]],
         [["resolve", "Готово."]],
-        [["take"], ["close", "Готово."]],
-        [["take"], ["delete"]],
+        [["assign-to-me"], ["close", "Готово."]],
+        [["assign-to-me"], ["delete"]],
     ]
     for number, steps in enumerate(histories):
         case = node.ctl("intake", "email", "-", token=mia, given=(

@@ -22,7 +22,7 @@ def mailbox_before_people(node, browser, pictures, admin):
     assert problems(node) == []
     (node.work / "password").write_text(PASSWORD)
     node.ctl("mailbox", "add", "help@example.com", *SERVERS, "--password-file", "password")
-    assert problems(node) == [("queue-without-agents", "default")]
+    assert problems(node) == [("queue_without_agents", "default")]
     admin.page.goto(f"{node.address}/mailboxes")
     admin.see("The queue default has no agents", "#problems")
     admin.page.locator("[name=me]").fill("mia@kund.example")
@@ -77,7 +77,7 @@ def open_pages_learn_of_a_problem(post, node, browser, pictures, admin, eva, bo)
     for path in ("/my", f"/my/{case}", "/problems"):
         assert "sends no email" not in ann.page.request.get(node.address + path).text()
     post.start_relay()
-    node.ctl("mail", "retry")
+    node.ctl("email", "retry")
     until("the relay works again", lambda: problems(node) == [])
     node.ctl("case", "note", case, "--text", "Has left.", token=bo)
     expect(eva.page.locator("#problems")).to_be_hidden()

@@ -59,7 +59,7 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
     eva.press("Add note")
     eva.see("Then that.")
     history = node.ctl("case", "history", other, token=floor.tokens["eva"])
-    assert [entry["text"] for entry in history if entry["kind"] in ("comment", "note")] == ["First this.", "Then that."]
+    assert [entry["text"] for entry in history if entry["kind"] in ("reply", "note")] == ["First this.", "Then that."]
 
     # A crash sends nothing, and the text is a draft again.
     eva.write("Never sent.")
@@ -77,8 +77,8 @@ def test_a_reply_waits_for_undo_and_leaves_once(floor):
 
 
 def test_an_email_is_written_with_keys_and_saved_replies(node, floor, outbox, pictures):
-    node.ctl("reply", "set", "Thanks", "--text", "Thank you for waiting.")
-    node.ctl("reply", "set", "Router", "--text", "Hello {first_name}! Restart it.")
+    node.ctl("saved-reply", "set", "Thanks", "--text", "Thank you for waiting.")
+    node.ctl("saved-reply", "set", "Router", "--text", "Hello {first_name}! Restart it.")
     eva, page = floor.eva, floor.eva.page
     page.goto(f"{node.address}/new/email")
     page.get_by_label("To", exact=True).fill("ann@kund.example")

@@ -48,12 +48,12 @@ def test_steps_need_no_reason_and_can_be_undone(floor, browser, pictures):
     until.fill("2099-01-01")
     until.press("Enter")
     eva.see("Parked until", "#strip")
-    assert shown()["due_at"].startswith("2098-12-31T23:00:00"), "the time is in the agent's zone"
+    assert shown()["next_timer_at"].startswith("2098-12-31T23:00:00"), "the time is in the agent's zone"
     undo("Resume")
     page.locator("summary[data-key=P]").click()
     page.get_by_role("button", name="Next Monday").click()
     eva.see("Parked until", "#strip")
-    back = datetime.datetime.fromisoformat(shown()["due_at"]).astimezone(TOKYO)
+    back = datetime.datetime.fromisoformat(shown()["next_timer_at"]).astimezone(TOKYO)
     assert (back.weekday(), back.hour) == (0, 8), back
     undo("Resume")
 

@@ -27,7 +27,7 @@ def add_articles(node):
 def replies(floor, case, count):
     def read():
         entries = floor.node.ctl("case", "history", case, token=floor.tokens["eva"])
-        found = [entry for entry in entries if entry["kind"] == "comment" and entry["actor"] == "eva"]
+        found = [entry for entry in entries if entry["kind"] == "reply" and entry["author"]["id"] == "eva"]
         return len(found) == count and found
     return until("the replies are stored", read)
 
@@ -78,7 +78,7 @@ def test_an_agent_answers_with_articles(node, floor, pictures):
     expect(field).to_have_value(written)
     eva.send("Send and keep open")
     use = replies(floor, case, 1)[0]["articles"]
-    assert (use["article"]["id"], use["article"]["version"], use["suggested"][0]) == ("refund", 1, "refund")
+    assert (use["article"]["slug"], use["article"]["version"], use["suggested"][0]) == ("refund", 1, "refund")
     eva.see("From the article Invoice charged twice, version 1")
     expect(page.get_by_role("link", name="Add this question to the article")).to_have_count(0)
 

@@ -34,7 +34,7 @@ def test_a_writer_is_warned_of_others_news(floor):
     expect(field).to_have_value("")
     expect(notice).to_be_hidden()
     assert floor.said(case).count("It comes on Monday.") == 1
-    # Two messages arrive while the agent types a reply: her own note, and a mail that she sees on screen. Neither
+    # Two messages arrive while the agent types a reply: her own note, and an email that she sees on screen. Neither
     # causes a "new message" warning when she sends the reply.
     field.fill("One more thing.")
     node.ctl("case", "note", case, "--text", "Her own note", token=floor.tokens["eva"])
@@ -195,7 +195,7 @@ def test_a_hidden_desk_notifies_its_agent(floor):
     eva.page.goto(f"{node.address}/desk/mine")
     eva.page.evaluate("Notification.requestPermission()")
     case, _ = floor.mail("Nothing works")
-    eva.see("5", "#count-waiting")
+    eva.see("5", "#count-unassigned")
     eva.page.evaluate("told.length = 0")
     eva.page.evaluate(HIDE, True)
     node.ctl("case", "reassign", case, "--to", "eva", "--text", "yours", token=floor.tokens["sam"])
