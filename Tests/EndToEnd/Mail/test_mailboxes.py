@@ -115,6 +115,17 @@ def test_each_queue_gets_its_email_once(cluster, post):
     assert sorted(found["queue"] for found in cases(cluster, "Notice")) == ["billing", "help"]
 
 
+def test_connecting_a_mailbox_again_as_it_is_changes_nothing(cluster, post):
+    def events():
+        return [event["number"] for event in cluster.ctl("admin", "audit", "list") if event["subject"] == "mailbox"]
+    connect(cluster, "help")
+    before = events()
+    connect(cluster, "help")
+    assert len(before) == 1 and events() == before
+    connect(cluster, "help", "--smtp-user", "help@example.com")
+    assert len(events()) == 2
+
+
 def test_another_cluster_keeps_its_thread(cluster, post):
     connect(cluster, "help")
     cluster.ctl("admin", "queue", "set", "help", "--send-acknowledgement")
