@@ -1,4 +1,4 @@
-"""A month at a contact centre: customers and staff act at random on a real node, whose clock jumps from one action to the next."""
+"""A month at a help desk: customers and staff act at random on a real node, whose clock jumps from one action to the next."""
 import collections
 import datetime
 import heapq
@@ -80,13 +80,15 @@ class Month:
         put("team", name="accounts")
         for queue, targets in TARGETS.items():
             put("queue", name=queue, team=TEAMS[queue], addresses=[f"{queue}@example.com"], ai_auto_reply=True, keep_open=False,
-                sla_targets=[f"{name} {ms // HOUR_MS}h" for name, ms in zip(("first_response", "next_response", "solution"), targets) if ms],
-                hours=f"mon-fri {targets.opens:02}:00-{targets.closes}:00" if targets.opens else "", unassign_after="2h" if queue == "repairs" else "3d")
+                sla_targets=[{"metric": f"SLA_METRIC_{name}", "within": f"{ms // HOUR_MS}h"}
+                             for name, ms in zip(("FIRST_RESPONSE", "NEXT_RESPONSE", "RESOLUTION"), targets) if ms],
+                business_hours=f"mon-fri {targets.opens:02}:00-{targets.closes}:00" if targets.opens else "",
+                unassign_after="2h" if queue == "repairs" else "3d")
         for name in [*AGENTS, "sam"]:
-            put("user", name=name, role="ROLE_SUPERVISOR" if name == "sam" else "ROLE_AGENT", teams=["accounts", "default"], maximum=500)
-        put("user", name="robot", role="ROLE_AI_AGENT", queues=["default"], maximum=500)
+            put("user", name=name, role="ROLE_SUPERVISOR" if name == "sam" else "ROLE_AGENT", teams=["accounts", "default"], case_limit=500)
+        put("user", name="robot", role="ROLE_AI_AGENT", queues=["default"], case_limit=500)
         for name in CUSTOMERS:
-            put("user", name=name, role="ROLE_REQUESTER", addresses=[f"{name}@kund.example"])
+            put("user", name=name, role="ROLE_REQUESTER", emails=[f"{name}@kund.example"])
         for name in [*AGENTS, *CUSTOMERS, "sam", "robot"]:
             self.tokens[name] = self.call("admin", "directory", "IssueToken", user=name).secret
         self.cluster.token_file("sam").touch(0o600)
@@ -103,7 +105,7 @@ class Month:
         ids = []
         while True:
             page = self.services["cases"][1].ReportCases(request, metadata=[("authorization", f"Bearer {self.tokens['sam']}")], timeout=PATIENCE_SECONDS)
-            ids += [line.case_id for line in page.cases]
+            ids += [line.id for line in page.cases]
             if not page.next_page_token:
                 return ids, page.total
             request.page_token = page.next_page_token
@@ -169,7 +171,7 @@ class Story:
     def choices(self):
         weights, case = NEXT[self.read()], self.case
         possible = {"tag": len(case.tags) < len(TAGS), "untag": case.tags, "ring": case.HasField("call"),
-                    "rate": not case.HasField("survey") or not case.closed_at}
+                    "rate": not case.HasField("satisfaction_rating") or not case.closed_at}
         if case.requester.phone:  # A caller has neither an address nor a page.
             possible |= dict.fromkeys(("write", "thank", "agree", "reject", "give_up", "rate", "reply", "ask", "later"), False)
         # The trash is erased after 30 days, and an export has no erased cases.
@@ -180,15 +182,15 @@ class Story:
         """Acts as the assignee, or else as any agent."""
         who = who or self.assignee or self.random.choice(AGENTS)
         receipt = self.month.call(who, "cases", "Execute", case_id=self.id, idempotency_key=uuid.uuid4().hex, **action)
-        self.id, self.assignee = receipt.case_id, receipt.assignee
+        self.id, self.assignee = receipt.id, receipt.assignee
         return who
 
     def submit(self, **contact):
-        self.id = self.month.call("sam", "intake", "Submit", queue=self.queue, **contact).case_id
+        self.id = self.month.call("sam", "intake", "Submit", queue=self.queue, **contact).id
 
     def create(self, who, **fields):
-        self.id = self.month.call(who, "cases", "Create", message="It is broken.", queue=self.queue, requester={"user": self.customer},
-                                  tags=self.random.sample(TAGS, self.random.randrange(3)), **fields).case_id
+        self.id = self.month.call(who, "cases", "Create", message="It is broken.", queue=self.queue, requester={"identity": self.customer},
+                                  tags=self.random.sample(TAGS, self.random.randrange(3)), **fields).id
 
     def stamp(self):
         return datetime.datetime.fromtimestamp(int(self.month.now), ZONE).isoformat()
@@ -201,12 +203,12 @@ class Story:
 
     def begin_email(self):
         self.by_email = True
-        self.submit(mail=letter("It is broken", "Can you help?", self.customer, self.queue).as_bytes())
+        self.submit(email=letter("It is broken", "Can you help?", self.customer, self.queue).as_bytes())
 
     def begin_ai(self):
         self.queue = "default"
         self.begin_api()
-        self.do("robot", comment={"text": "Have you tried a restart?"})
+        self.do("robot", reply={"text": "Have you tried a restart?"})
         yield 10
         self.do(self.customer, accept_solution={}) if self.random.random() < 0.6 or not self.month.done["begin_ai"] else self.write()
 
@@ -235,9 +237,9 @@ class Story:
             self.chat["messages"].append({"at": self.stamp(), "from": "visitor", "text": text})
             self.submit(chat=json.dumps(self.chat).encode())
         elif self.chat or self.by_email:
-            self.submit(mail=letter(f"Re: [Case {self.id}]", text, self.customer, self.queue).as_bytes())
+            self.submit(email=letter(f"Re: [Case {self.id}]", text, self.customer, self.queue).as_bytes())
         else:
-            self.do(self.customer, comment={"text": text})
+            self.do(self.customer, reply={"text": text})
 
     def thank(self):
         self.write("Thank you!")
@@ -272,19 +274,19 @@ class Story:
         self.do("sam", reassign={"agent": self.random.choice([agent for agent in AGENTS if agent != self.assignee])})
 
     def tag(self):
-        self.do(add_tag={"text": self.random.choice([tag for tag in TAGS if tag not in self.case.tags])})
+        self.do(add_tag={"tag": self.random.choice([tag for tag in TAGS if tag not in self.case.tags])})
 
     def untag(self):
-        self.do(remove_tag={"text": self.random.choice(self.case.tags)})
+        self.do(remove_tag={"tag": self.random.choice(self.case.tags)})
 
     def rate(self):
         self.do(self.customer, rate={"rating": self.random.choices((1, 2, 3, 4, 5), (1, 1, 2, 3, 4))[0]})
 
     def review(self):
-        self.do("sam", review={"mark": self.random.randint(1, 5), "remarks": "Kind."})
+        self.do("sam", review={"rating": self.random.randint(1, 5), "comment": "Kind."})
 
     def reply(self):
-        self.do(comment={"text": "We are looking into it."}, keep_open=self.random.random() < 0.3)
+        self.do(reply={"text": "We are looking into it."}, keep_open=self.random.random() < 0.3)
 
     def __getattr__(self, event):
         who, action = {

@@ -36,7 +36,7 @@ def query(expression):
 
 def answer(rig, customer="ann"):
     id = rig.create("--assign-to-me", "--channel", "email", "--requester-email", f"{customer}@kund.example")
-    rig.case("comment", id, "--text", "Which lamp?")
+    rig.case("reply", id, "--text", "Which lamp?")
 
 
 def fill_disk(rig, node, share_left):
@@ -149,7 +149,7 @@ def disk_slow(rig, post, node):
 def overload(rig, post, _):
     rig.options = ["--in-flight-per-shard", "8"]  # Small nodes, so that the trial leaves the machine to the others.
     rig.restart(*NODES)
-    subprocess.Popen(["nice", f"{BIN}/casebench", "comment", *rig.trust, "--server", rig.address(1), "--cases", "3",
+    subprocess.Popen(["nice", f"{BIN}/casebench", "reply", *rig.trust, "--server", rig.address(1), "--cases", "3",
                       "--admin-token-file", rig.token_file("admin"), "--duration", "3m"], cwd=rig.work)
 
 

@@ -96,7 +96,7 @@ def test_a_backup_survives_outages_refuses_gaps_and_forks_and_finds_damage(clust
     assert (now := backup(cluster, "status"))["gap_from"] < in_gap < now["gap_until"]
     error = restored(cluster, *KEY, "--at", in_gap)
     assert [restored(cluster, *KEY, "--at", word) for word in error.split("can use")[1].split() if word.endswith("Z")] == [4, 5], error
-    assert backup(cluster, "verify")["drill_cases"] == 5
+    assert backup(cluster, "verify")["drill"]["cases"] == 5
 
     segment = max(objects(cluster, "entries/*/*"), key=lambda path: path.stat().st_size)
     block = max(objects(cluster, "blocks/*/*"), key=lambda path: path.stat().st_size)
@@ -106,7 +106,7 @@ def test_a_backup_survives_outages_refuses_gaps_and_forks_and_finds_damage(clust
         cluster.refuses(f"{path.name} is damaged", "admin", "backup", "verify")
     assert restored(cluster, *KEY) == 5
     backup(cluster, "create", "backup", *KEY, "--keep", "10s")
-    assert backup(cluster, "verify")["drill_cases"] == 5
+    assert backup(cluster, "verify")["drill"]["cases"] == 5
 
     cluster.start([2], program=[*CASENODE, "restore", "backup", "--read-only", *KEY])
     assert len(cluster.ctl("data-2/reader", "case", "list", nodes=[2])) == 5
@@ -119,7 +119,7 @@ def test_a_backup_survives_outages_refuses_gaps_and_forks_and_finds_damage(clust
     until("old copies and blocks expire", lambda: not first & (objects(cluster, "**/copies/*/*") | objects(cluster, "**/blocks/*/*")))
     # The folder is older than 10 s. A cluster that has forgotten its --keep must not apply another one to it.
     backup(cluster, "create", "other", "--keep", "10s")
-    cluster.refuses("keep: is required", "admin", "backup", "create", "backup", *KEY)
+    cluster.refuses("is required to resume this backup", "admin", "backup", "create", "backup", *KEY)
     with open(cluster.work / "other/manifest", "wb") as manifest:
         manifest.truncate(1 << 40)
     cluster.refuses("is too large", "admin", "backup", "verify")

@@ -34,7 +34,7 @@ def fill(cluster):
     cluster.ctl("door", "intake", "email", "-", text=EMAIL)
     mailed = next(case["id"] for case in cluster.ctl("sara", "case", "list") if case["id"] != id)
     until("all stores have the email", lambda: all(cluster.row_counts(node, "raw") == [1] for node in cluster.processes))
-    return ("attachment", id, "1"), ("raw", mailed, "1")
+    return ("attachment", id, "1"), ("original-email", mailed, "1")
 
 
 def download(cluster, words):
@@ -43,10 +43,9 @@ def download(cluster, words):
 
 def fetch(cluster, node, method, request):
     """Downloads from one node over HTTP. casectl would go on to the shard's leader."""
-    call = urllib.request.Request(f"http://{cluster.address(node, DESK)}/casecluster.v1.Cases/{method}", json.dumps(request | {"number": 1}).encode(), {
+    call = urllib.request.Request(f"http://{cluster.address(node, DESK)}/casecluster.v1.Cases/{method}", json.dumps(request | {"entry": 1}).encode(), {
         "Content-Type": "application/json", "Authorization": f"Bearer {cluster.token_file('sara').read_text().strip()}"})
-    answer = json.loads(get(call))
-    return base64.b64decode(answer.get("content") or answer["raw"])
+    return base64.b64decode(json.loads(get(call))["content"])
 
 
 def flipped(text):
@@ -74,7 +73,7 @@ def status(cluster):
 
 
 def damage(cluster):
-    return {problem["node"]: problem for problem in status(cluster)["problems"] if problem["kind"] == "damaged-data"}
+    return {problem["node"]: problem for problem in status(cluster)["problems"] if problem["kind"] == "damaged_data"}
 
 
 def replace(cluster, node):
@@ -90,7 +89,8 @@ def replace(cluster, node):
 def test_downloads_backups_and_snapshots_use_a_good_copy_and_repair_the_bad_one(cluster):
     start(cluster, *NODES)
     attachment, original = fill(cluster)
-    for method, request, text in (("GetFile", {"caseId": attachment[1], "chunk": 1}, INVOICE), ("GetRaw", {"caseId": original[1]}, HEADER)):
+    for method, request, text in (("GetAttachment", {"case_id": attachment[1], "attachment": 1, "chunk": 1}, INVOICE),
+                                  ("GetOriginalEmail", {"case_id": original[1]}, HEADER)):
         flip(cluster, 2, text)
 
         # A node that is behind lets another one answer, and does not read its own copy.
@@ -128,7 +128,7 @@ def test_a_file_without_a_good_copy_is_refused_and_named_and_the_rest_is_saved(c
     assert RUNBOOK in damage(cluster)[1]["reason"]
     for words, text in (attachment, INVOICE), (original, HEADER):
         done = download(cluster, words)
-        assert done.returncode and flipped(text) not in done.stdout and b"file is damaged" in done.stdout + done.stderr
+        assert done.returncode and flipped(text) not in done.stdout and b"attachment-damaged" in done.stdout + done.stderr
     for name in named, f"an original message of case {original[1]} is damaged":
         cluster.refuses(name, "admin", "backup", "verify")
     assert cluster.offline(9, "restore", "backup")["shards"][0]["cases"] == 2
@@ -151,7 +151,7 @@ def test_the_nightly_comparison_names_the_odd_node_until_it_is_repaired(cluster)
                               cwd=cluster.work, stdout=subprocess.DEVNULL)
     try:
         for _ in range(3):
-            assert cluster.ctl("admin", "cluster", "verify")[0] == {"repaired": 0, "problems": [], "incomplete": []}
+            assert cluster.ctl("admin", "cluster", "verify")[0] == {"running": False, "repaired": 0, "problems": [], "incomplete": []}
         assert writer.poll() is None
     finally:
         writer.kill()
@@ -159,16 +159,16 @@ def test_the_nightly_comparison_names_the_odd_node_until_it_is_repaired(cluster)
 
     flip(cluster, 3, INVOICE)
     cluster.ctl("admin", "settings", "set", "archive-time", "every 2s")
-    reason = until("the night finds the file", lambda: damage(cluster)).pop(3)["reason"]
+    reason = until("the archive run finds the file", lambda: damage(cluster)).pop(3)["reason"]
     assert f"invoice.txt of case {attachment[1]}" in reason and RUNBOOK in reason
     cluster.ctl("admin", "settings", "set", "archive-time", "02:00")
     coordinator = status(cluster)["coordinator"]
     cluster.stop(coordinator)
-    until("another coordinator", lambda: status(cluster)["coordinator"] not in (0, coordinator))
+    until("another coordinator", lambda: status(cluster)["coordinator"] not in (None, coordinator))
     assert damage(cluster).keys() == {3}
     start(cluster, coordinator)
     until("the metric names the node", lambda: 'casecluster_replicas_damaged{damaged_node="3"} 1' in probe(cluster, 1, "metrics"))
-    assert cluster.ctl("admin", "cluster", "verify")[0] == {"repaired": 1, "problems": [], "incomplete": []}
+    assert cluster.ctl("admin", "cluster", "verify")[0] == {"running": False, "repaired": 1, "problems": [], "incomplete": []}
 
     flip(cluster, 2, b"Order 1000 is late")
     flip(cluster, 2, b"Lamps 1000 Ltd", store="system")

@@ -49,13 +49,13 @@ def test_the_drill_names_each_object_and_a_restore_loses_one_attachment_at_most(
         assert (report["cases"], report["erased_again"], report["removed_again"], len(report["damage"])) == (3, 1, 1, len(names)), report
         start(cluster)
         cluster.refuses("found and repaired", "admin", "backup", "verify")
-        problem = backup(cluster, "status")["drill_problem"]
+        problem = backup(cluster, "status")["drill"]["error"]
         assert all(f"{name} is {word}" in problem for name in names), problem
         backup(cluster, "verify")
     flip(cluster.work / "backup/spare" / names[2])
     (cluster.work / "backup/spare" / names[3]).unlink()
     cluster.refuses(f"spare/{names[2]} is damaged", "admin", "backup", "verify")
-    assert f"spare/{names[3]} is missing" in backup(cluster, "status")["drill_completed"]
+    assert f"spare/{names[3]} is missing" in backup(cluster, "status")["drill"]["completed"]
 
     for folders, options, erased_again in (("erased", [], 1), ("erased", ["--only-listed-erasures"], 0), ("copies/[12]", ["--accept-missing-shards"], 0)):
         # A temporary file may vanish while the node writes.
@@ -69,7 +69,7 @@ def test_the_drill_names_each_object_and_a_restore_loses_one_attachment_at_most(
     for path in (block, *objects(cluster, "**/manifest")):
         flip(path)
     cluster.refuses(f"{block.name} is damaged", "admin", "backup", "verify")
-    assert "manifest is damaged" in backup(cluster, "status")["drill_problem"]
+    assert "manifest is damaged" in backup(cluster, "status")["drill"]["error"]
     cluster.stop(1)
     report = restore("--at", cut, node=1)
     assert (report["cases"], report["lost_attachments"]) == (3, [with_files])

@@ -58,7 +58,7 @@ class Browser:
         return self.post("/form/shop", body, {"Content-Type": "application/x-www-form-urlencoded"})
 
     def chat(self):
-        return self.call("Visitors/Start", None, widget="shop", key=os.urandom(16).hex(), text="My parcel is late")
+        return self.call("Visitors/Start", None, widget="shop", idempotency_key=os.urandom(16).hex(), text="My parcel is late")
 
     def sign_in(self, name, relay):
         """Returns the session of an emailed link, the link, and a case."""
@@ -66,32 +66,32 @@ class Browser:
         mail = until("the link arrives", lambda: next((mail for to, mail in relay.mails if to == name), None))
         link = {"secret": re.search(r"/my/signin#(\S+)", text(mail))[1]}
         token = self.access.SignInToken.FromString(self.send_access("OpenLink", **link)[1]).token
-        return token, link, self.call("Cases/Create", token, message="Hello")["caseId"]
+        return token, link, self.call("Cases/Create", token, message="Hello")["id"]
 
 
 def attacks(browser, token, link, case, chat):
     """Each kind of request, by name."""
     def execute(**fields):
-        return browser.send("Cases/Execute", token, **{"caseId": case} | fields)
+        return browser.send("Cases/Execute", token, **{"case_id": case} | fields)
 
     return {
-        "long comment": lambda: execute(comment={"text": noise(250_000)}),
-        "short comment": lambda: execute(idempotencyKey=os.urandom(16).hex(), comment={"text": "x"}),
+        "long reply": lambda: execute(reply={"text": noise(250_000)}),
+        "short reply": lambda: execute(idempotency_key=os.urandom(16).hex(), reply={"text": "x"}),
         "refused by the shard": lambda: execute(note={"text": noise(250_000)}),
-        "long Cc": lambda: execute(comment={"text": "x"}, copyTo=[noise(1_000_000)]),
+        "long Cc": lambda: execute(reply={"text": "x"}, cc=[noise(1_000_000)]),
         "long case": lambda: browser.send("Cases/Create", token, message=noise(250_000)),
         "short case": lambda: browser.send("Cases/Create", token, message="x"),
-        "preference": lambda: browser.send("Directory/SetEmailNotifications", token, language="sv"),
+        "preference": lambda: browser.send("Directory/SetPreferences", token, language="sv"),
         "list": lambda: browser.send("Cases/List", token),
-        "history": lambda: browser.send("Cases/ListEntries", token, caseId=case),
+        "history": lambda: browser.send("Cases/ListEntries", token, case_id=case),
         "form": lambda: browser.form(noise(250_000)),
-        "new chat": lambda: browser.send("Visitors/Start", None, widget="shop", key=os.urandom(16).hex(), text=noise(4_000)),
-        "find a chat": lambda: browser.send("Visitors/Resume", None, widget="shop", guestCase=case, key=os.urandom(16).hex()),
+        "new chat": lambda: browser.send("Visitors/Start", None, widget="shop", idempotency_key=os.urandom(16).hex(), text=noise(4_000)),
+        "find a chat": lambda: browser.send("Visitors/Resume", None, widget="shop", guest_case=case, guest_key=os.urandom(16).hex()),
         "line": lambda: browser.send("Visitors/Send", chat, text=noise(4_000)),
         "new link": lambda: browser.send_access("RequestLink", email=f"{os.urandom(20).hex()}@evil.example", for_customer=True),
         "used link": lambda: browser.send_access("OpenLink", **link),
         "wrong token": lambda: browser.send("Cases/List", "cct_" + os.urandom(30).hex()),
-        "help": lambda: browser.send("HelpCenter/Search", None, text=noise(4_000)),
+        "help": lambda: browser.send("HelpCenter/Search", None, query=noise(4_000)),
     }
 
 
@@ -103,7 +103,7 @@ def sizes(cluster):
 
 @pytest.mark.release(job="flood")
 @pytest.mark.timeout(3_600)
-@pytest.mark.parametrize("only", [None, ("short comment", "used link")], ids=["all", "keys"])  # Long requests leave no budget for keys.
+@pytest.mark.parametrize("only", [None, ("short reply", "used link")], ids=["all", "keys"])  # Long requests leave no budget for keys.
 def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay, protocol, only):
     cluster.servers = lambda _: cluster.address(1)
     cluster.start([1], program=["env", "LD_PRELOAD=libjemalloc.so.2", *CASENODE])  # A debug build lacks the released allocator.
@@ -132,12 +132,12 @@ def test_a_strangers_worst_requests_leave_little_and_stop_nobody(cluster, relay,
     for (name, status), count in sorted(counts.items()):
         print(f"{count:8} {name}: {status}")
     print(f"{counts.total()} requests in {SECONDS} s; the store grew by {store / MB:.1f} MB, the memory by {memory / MB:.1f} MB")
-    assert counts["short comment" if only else "long comment", 200], "the requests are well-formed"
+    assert counts["short reply" if only else "long reply", 200], "the requests are well-formed"
     assert store + memory < 50 * MB
     assert cluster.ctl("admin", "audit", "list") == audited
 
     honest = Browser(cluster, HONEST, protocol)
-    honest.call("Cases/Execute", ann, caseId=own, comment={"text": "Any news?"})
+    honest.call("Cases/Execute", ann, case_id=own, reply={"text": "Any news?"})
     honest.call("Visitors/Send", honest.chat()["token"], text="Anybody there?")
     assert honest.form("My lamp is dark")[0] == 303
     cluster.ctl("sam", "case", "reply", own, "We are on it.")

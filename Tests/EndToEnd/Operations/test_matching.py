@@ -16,7 +16,7 @@ def add_articles(node):
 
 
 def names(found):
-    return [article["name"] for article in found["articles"]]
+    return [article["slug"] for article in found["articles"]]
 
 
 def check_that_customers_get_what_public_articles_alone_give(node):
@@ -32,7 +32,7 @@ def check_that_customers_get_what_public_articles_alone_give(node):
     assert names(suggest(question)) == []
     add_articles(node)
     before = suggest(question, token=ann)
-    assert names(before)[0] == "returns" and before["scoring"] == "pieces"
+    assert names(before)[0] == "returns" and before["scoring"] == "lexical"
     assert names(suggest("xqzt blorf")) == []
 
     node.ctl("article", "add", "limits", "--title", "The limit for a refund")
@@ -65,8 +65,8 @@ def check_that_embeddings_are_mixed_in_while_their_endpoint_works(node):
     with ScriptedModel() as model:
         node.ctl("settings", "set", "embedding-url", model.url)
         result = node.ctl("assistant", "evaluate", "-", given="topic\ttext\ndelivery\tmy parcel\n")[0]
-        assert (result["scoring"], result["first"]) == ("mixed", 100)
-        mixed = until("the scores are mixed", lambda: (found := suggest())["scoring"] == "mixed" and found)
+        assert (result["scoring"], result["first"]) == ("hybrid", 100)
+        mixed = until("the scores are mixed", lambda: (found := suggest())["scoring"] == "hybrid" and found)
         assert names(mixed)[0] == "delivery" and mixed["articles"][0]["score"] != plain["articles"][0]["score"]
         model.fault = "silent"
         assert suggest() == plain
@@ -92,4 +92,4 @@ def test_a_real_embedding_model_finds_a_banks_articles(node):
         node.ctl("settings", "set", "embedding-url", url)
         result = node.ctl("assistant", "evaluate", str(QUESTIONS / "bank-asked.tsv"))[0]
     print(result)
-    assert result["scoring"] == "mixed" and result["three"] >= 92
+    assert result["scoring"] == "hybrid" and result["three"] >= 92

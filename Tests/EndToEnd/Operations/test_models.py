@@ -72,7 +72,7 @@ def a_draft_has_only_public_material_and_marks_lies(desk, model):
     draft = desk.eva("assistant", "draft", desk.case)
     assert draft["text"] == "It takes 14 days. You get 900 euros on Friday at https://evil.test/pay."
     assert draft["unsupported"] == ["900", "Friday", "https://evil.test/pay", "[3]"]
-    assert [(source["number"], source["id"]) for source in draft["sources"]] == [(1, "refunds")]
+    assert [(source["number"], source["slug"]) for source in draft["sources"]] == [(1, "refunds")]
     prompt = json.dumps(model.requests[-1])
     assert QUESTION in prompt and "A refund takes 14 days." in prompt and "INTERNAL" not in prompt
     with refused("public article"):
@@ -93,7 +93,7 @@ def a_failing_language_model_gives_its_reason(desk, model):
         model.fault = fault
         with refused(reason):
             desk.eva("assistant", "summarize", desk.case)
-    until("the problem is listed", lambda: "HTTP 401" in desk.problems().get("language-model", ""))
+    until("the problem is listed", lambda: "HTTP 401" in desk.problems().get("language_model", ""))
 
     # The node hangs up on a silent model when its caller leaves, and serves the case meanwhile.
     model.fault, asked = "silent", len(model.requests)
@@ -107,11 +107,11 @@ def a_failing_language_model_gives_its_reason(desk, model):
 
 def suggestions_do_without_a_failing_embedding_model(desk, model):
     desk.set("embedding-url", model.url)
-    until("the scores are mixed", lambda: desk.suggest()["scoring"] == "mixed")
+    until("the scores are mixed", lambda: desk.suggest()["scoring"] == "hybrid")
     for fault in "silent", (200, '{"data": [{"embedding": [NaN, 1]}]}'):
         model.fault = fault
         found = desk.eva("assistant", "suggest", f"How long does a refund take? {fault}")
-        assert found["scoring"] == "pieces" and found["articles"]
+        assert found["scoring"] == "lexical" and found["articles"]
     until("the problem is listed", lambda: "embeddings" in desk.problems())
     model.fault = None
     until("the problem is gone", lambda: "embeddings" not in desk.problems())
@@ -139,7 +139,7 @@ def test_real_models_embed_draft_and_summarize(node):
     desk = Desk(node)
     with llama("all-MiniLM-L6-v2", "--embeddings", "--pooling", "mean") as url:
         desk.set("embedding-url", url)
-        until("the scores are mixed", lambda: desk.suggest()["scoring"] == "mixed")
+        until("the scores are mixed", lambda: desk.suggest()["scoring"] == "hybrid")
     desk.set("embedding-url", "")
     node.cluster.call_seconds = 120
     with llama("SmolLM2-135M-Instruct", "-c", "4096", "--temp", "0", "--repeat-penalty", "1.2", "--api-key", KEY) as url:
@@ -151,6 +151,6 @@ def test_real_models_embed_draft_and_summarize(node):
         draft, summary = (desk.eva("assistant", verb, desk.case) for verb in ("draft", "summarize"))
     print(draft, summary, sep="\n")
     # So small a model says nothing reliable, so only the frame around its words is checked.
-    assert draft["text"] and "INTERNAL" not in draft["text"] and [source["id"] for source in draft["sources"]] == ["refunds"]
+    assert draft["text"] and "INTERNAL" not in draft["text"] and [source["slug"] for source in draft["sources"]] == ["refunds"]
     assert ("900" in draft["text"]) == ("900" in draft["unsupported"])
     assert summary["text"] or summary["next_step"]

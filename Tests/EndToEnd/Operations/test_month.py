@@ -21,9 +21,9 @@ DAILY = ("--days", str(DAYS), "--group-by", "day", "--group-by", "queue", "--gro
 REPORTS = [(MONTH, by, {}) for by in (None, "hour", "day", "week", "month", *DIMENSIONS)] + [
     (WEEK, "queue", {}), (WEEK, "agent", {"queue": "billing"}), (MONTH, "day", {"tag": "vip"}), (MONTH, "week", {"agent": "eva"}),
     (MONTH, "tag", {"team": "default", "channel": "email"})]
-# The entries that only timers and two-step actions make, as action or field, and role.
-TRACES = [("close-by-timer", "system"), ("archive", "system"), ("no-answer", "system"), ("service-level", "system"), ("undo-transfer", "agent"),
-          ("undo-merge", "supervisor"), ("reopened", "requester")]
+# The entries that only timers and two-step actions make, as action or field, and the author's type.
+TRACES = [("close_by_timer", "system"), ("archive", "system"), ("no_reply", "system"), ("sla", "system"), ("undo_transfer", "agent"),
+          ("undo_merge", "agent"), ("reopened", "customer")]
 
 
 def words(period, by, filters):
@@ -61,14 +61,12 @@ def derived(row):
     def share(part, whole, factor=100):
         return row[part] * factor / row[whole] if row[whole] else None
 
-    times = {f"{name}_{kind}_seconds": row[f"{key}_{kind}_ms"] / 1_000 if row[number] else None for kind in ("average", "median", "p90")
-             for name, key, number in (("first_response", "first_answer", "first_answers"), ("resolution", "solution", "resolved"),
-                                       ("first_response_business", "first_answer_business", "first_answers"),
-                                       ("resolution_business", "solution_business", "resolved"))}
-    return times | {"first_contact_resolution_percent": share("first_contact_resolutions", "resolved"), "sla_met_percent": share("in_time", "promised"),
-                    "csat_percent": share("satisfied", "surveys"), "average_rating": share("ratings", "surveys", 1),
-                    "average_review": share("review_rating_sum", "reviews", 1), "sla_missed": row["promised"] - row["in_time"],
-                    "unassigned": row["waiting"], "backlog": row["waiting"] + row["open"] + row["pending"]}
+    times = {f"{name}_{kind}_seconds": row[f"{name}_time"][f"{kind}_ms"] / 1_000 if row[f"{name}_time"]["count"] else None
+             for kind in ("average", "median", "p90") for name in ("first_response", "resolution", "first_response_business", "resolution_business")}
+    return times | {"first_contact_resolution_percent": share("first_contact_resolutions", "resolved"), "sla_met_percent": share("sla_met", "sla_targets"),
+                    "csat_percent": share("satisfied", "rating_count"), "average_rating": share("rating_sum", "rating_count", 1),
+                    "average_review": share("review_rating_sum", "reviews", 1), "sla_missed": row["sla_targets"] - row["sla_met"],
+                    "backlog": row["unassigned"] + row["open"] + row["pending"]}
 
 
 def check_busiest_hours(count, rows):
@@ -88,7 +86,7 @@ def cells(count, period, by, filters, rows):
     for row, (start, end) in zip(rows, spans, strict=True):
         first, last = (datetime.datetime.fromtimestamp(at / 1_000, ZONE) for at in (start, end - 1))
         narrow = filters | ({by: row[by]} if by in DIMENSIONS else {})
-        report = {name: f"CHANNEL_{value.upper()}" if name == "channel" else value for name, value in narrow.items()}
+        report = {name: f"CASE_CHANNEL_{value.upper()}" if name == "channel" else value for name, value in narrow.items()}
         fields = {"report": report | {"first_day": str(first.date()), "last_day": str(last.date())}, "without_agent": narrow.get("agent") == ""}
         yield row, start, end, narrow, fields | ({"hour": first.hour, "occurrence": first.fold + 1} if by == "hour" else {})
 
@@ -145,9 +143,9 @@ def test_every_metric_of_a_month_equals_a_count_from_the_export(cluster, relay, 
     assert not wrong, "\n".join(wrong[:40])
 
     assert not [event for events in (ORIGINS, *NEXT.values()) for event in events if not month.done[event]]
-    assert not set(TRACES) - {(line[key], line["role"]) for line in export if "case_id" in line for key in ("action", "field")}
+    assert not set(TRACES) - {(line[key], line["author"]["type"]) for line in export if "case_id" in line for key in ("action", "field")}
     assert all(total[name] for name in SUMS), total
     # A backlog is compared on each day, and may by chance be empty on the last.
     days = reports[REPORTS.index((MONTH, "day", {}))]
-    assert all(any(day[name] for day in days) for name in ("waiting", "open", "pending")), days
-    assert total["in_time"] < total["promised"] and total["first_contact_resolutions"] < total["resolved"] and total["created"] < len(count.lives)
+    assert all(any(day[name] for day in days) for name in ("unassigned", "open", "pending")), days
+    assert total["sla_met"] < total["sla_targets"] and total["first_contact_resolutions"] < total["resolved"] and total["created"] < len(count.lives)

@@ -26,8 +26,8 @@ def holders(cluster, pattern, folder="data-1"):
 
 
 def submit(cluster, ctl, kind, content):
-    path = cluster.work / f"incoming.{'eml' if kind == 'mail' else 'json'}"
-    path.write_bytes(content.as_bytes() if kind == "mail" else json.dumps(content).encode())
+    path = cluster.work / f"incoming.{'eml' if kind == 'email' else 'json'}"
+    path.write_bytes(content.as_bytes() if kind == "email" else json.dumps(content).encode())
     return ctl("intake", kind, str(path))[0]["id"]
 
 
@@ -49,7 +49,7 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
     for encoding in "8bit", "quoted-printable", "base64":
         mail = letter(f"Återköp {encoding} {CARD}", f"{'å' * 65} {CARD} CVV 737", cte=encoding, charset="latin-1")
         mail.add_alternative(f"<p>Card <b>{CARD.replace(' ', '&nbsp;')}</b></p>", subtype="html", cte=encoding)
-        cases.append(submit(cluster, ctl, "mail", mail))
+        cases.append(submit(cluster, ctl, "email", mail))
     cases.append(submit(cluster, ctl, "chat", transcript(f"Here:\n{CARD}") | {"chatID": "c1", "cardNumber": int(CARD.replace(" ", ""))}))
     cases.append(submit(cluster, ctl, "call", {"callID": "p1", "direction": "inbound", "callerNumber": "+46701740612", "dialledNumber": "+46812345678",
                                                "startedAt": "2026-03-02T08:10:00Z", "summary": f"Read out {CARD}"}))
@@ -60,10 +60,11 @@ def test_no_card_number_reaches_the_data_directory_the_backup_or_the_log(cluster
     for order in 1, 2:
         fields = urllib.parse.urlencode({"email": "dan@kund.example", "message": f"{CARD} paid order {order}"})
         urllib.request.urlopen(f"http://{cluster.address(1, DESK)}/form/shop", fields.encode()).close()
-    forms = [case["id"] for case in ctl("case", "list") if case["requester"]["address"] == "dan@kund.example"]
+    forms = [case["id"] for case in ctl("case", "list") if case["requester"]["email"] == "dan@kund.example"]
     assert len(forms) == 2
     typed = ctl("case", "create", "--text", CARD, "--requester-email", "cia@kund.example", "--assign-to-me")[0]["id"]
     ctl("case", "note", typed, CARD)
+    cluster.ctl("admin", "field", "add", "card")
     ctl("case", "update", typed, "--title", f"Refund {CARD}", "--field", f"card={CARD.replace(' ', '')}")
     ctl("customer", "set", "cia@kund.example", "--note", CARD)
     for case in [*cases, *forms, chat["id"], typed]:
@@ -111,23 +112,24 @@ def test_redacted_words_leave_quotations_merged_cases_and_originals_and_stay_awa
     def reply(subject, text):
         mail = letter(subject, text, cte="base64")
         mail["In-Reply-To"] = "<1@kund.example>"
-        return submit(cluster, ctl, "mail", mail)
+        return submit(cluster, ctl, "email", mail)
 
     first = letter("Login", "My password is zebrafinch.")
     first["Message-ID"] = "<1@kund.example>"
     first.add_attachment(b"data", maintype="application", subtype="octet-stream", filename="zebrafinch.bin")
-    case = submit(cluster, ctl, "mail", first)
+    case = submit(cluster, ctl, "email", first)
     assert reply("Re: Login", "Any news?\n\nOn Mon, 5 Jan 2026 at 10:00, Support <support@example.com> wrote:\n> Is it zebrafinch or okapi?") == case
     assert reply("Re: Lösenord zebrafinch", "Only the subject has it") == reply("Re: Login", "Harmless") == case
     until("quoted text is found", lambda: ctl("search", "okapi"))
-    other = submit(cluster, ctl, "mail", letter("Zebrafinch again", "See the subject"))
+    other = submit(cluster, ctl, "email", letter("Zebrafinch again", "See the subject"))
     ctl("case", "merge", other, "--into", case)
     chat = submit(cluster, ctl, "chat", transcript("Hi", "My PIN is quetzal"))
     before = now()
     ctl("case", "update", case, "--title", "Reset zebrafinch")
 
     cluster.refuses("wrong-role", "eva", "case", "redact", case, "--words", "zebrafinch", nodes=[1])
-    assert ctl("case", "redact", case, "--words", "zebrafinch", "--dry-run") == [{"places": 5, "originals": 4}]
+    [preview] = ctl("case", "redact", case, "--words", "zebrafinch", "--dry-run")
+    assert (preview["matches"], preview["originals"]) == (5, 4)
     receipts = [ctl("case", "redact", case, "--words", "-", "--idempotency-key", "once", text="zebrafinch\n") for _ in range(2)]
     assert receipts[0] == receipts[1]
     ctl("case", "redact", chat, "--words", "quetzal")
@@ -154,7 +156,7 @@ def test_a_redacted_message_leaves_the_files_and_stays_away(cluster):
     cluster.add("eva")
     mail = letter("Password zebrafinch", "It is zebrafinch.")
     mail.add_attachment(b"passport-okapi", maintype="application", subtype="octet-stream", filename="okapi.bin")
-    case = submit(cluster, ctl, "mail", mail)
+    case = submit(cluster, ctl, "email", mail)
     chat = submit(cluster, ctl, "chat", transcript("My PIN is quetzal"))
     ctl("case", "note", case, "A harmless remark")
     until("the word is found", lambda: ctl("search", "zebrafinch"))

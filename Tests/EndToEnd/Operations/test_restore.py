@@ -43,11 +43,12 @@ def titled(cluster, title):
 
 def connect(cluster, protocol):
     """Returns a function that calls the nodes in turn until one answers."""
+    messages = protocol("v1.cases_pb2")
     stubs = [protocol("v1.cases_pb2_grpc").CasesStub(grpc.insecure_channel(cluster.address(node))) for node in NODES]
     metadata = [("authorization", "Bearer " + cluster.token_file("sara").read_text().strip())]
 
     def call(method, **fields):
-        request = getattr(protocol("v1.cases_pb2"), f"{method}Request")(**fields)
+        request = getattr(messages, messages.DESCRIPTOR.services_by_name["Cases"].methods_by_name[method].input_type.name)(**fields)
 
         def attempt():
             for stub in stubs:
@@ -82,7 +83,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
         while not done.wait(began + number / rate - time.time()):
             sent = time.time()
             made = call("Create", idempotency_key=str(number), message=f"Lamp {number} is dark. " * 20, requester={"name": "Ann"})
-            written.append((made.case_id, sent, time.time()))
+            written.append((made.id, sent, time.time()))
             number += WRITERS
 
     def await_cases(count):
@@ -124,7 +125,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
         # stay queued.
         cluster.ctl("admin", "settings", "set", "email-rate", "1")
         for number in range(4):
-            case(cluster, "comment", early, "--text", f"Answer {number}")
+            case(cluster, "reply", early, "--text", f"Answer {number}")
         parked, solved = create(cluster), create(cluster)
         cluster.ctl("admin", "settings", "set", "reopen-window", "10s")
         case(cluster, "resolve", solved, "--note", "fuse", "--text", "Change the fuse.")
@@ -170,14 +171,16 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     after = {id for id, sent, _ in written if sent > second + CLOCK_SECONDS}
     assert len(before) >= cases and before <= found and after and not after & found
     call = connect(cluster, protocol)
-    assert all(pool.map(lambda id: call("Verify", case_id=id).valid, found | {erased}))
+    assert all(pool.map(lambda id: call("VerifyAuditLog", case_id=id).valid, found | {erased}))
     assert not case(cluster, "show", erased)["title"]
-    assert [cluster.ctl("sara", "customer", "show", f"{name}@example.com")[0]["company"] for name in ("kept", "gone")] == ["kept", None]
-    assert b"".join(call("GetFile", case_id=with_file, number=1, chunk=chunk).content for chunk in range(3)) == (cluster.work / "file").read_bytes()
+    assert cluster.ctl("sara", "customer", "show", "kept@example.com")[0]["company"] == "kept"
+    cluster.refuses("not-found", "sara", "customer", "show", "gone@example.com")
+    chunks = [call("GetAttachment", case_id=with_file, entry=1, attachment=1, chunk=chunk).content for chunk in range(3)]
+    assert b"".join(chunks) == (cluster.work / "file").read_bytes()
     print(f"all {len(before)} acknowledged before it have their chain; none of the {len(after)} sent after it is there", flush=True)
 
     cluster.ctl("admin", "settings", "set", "email-rate", "0")
-    case(cluster, "comment", early, "--text", "Written after the restore")
+    case(cluster, "reply", early, "--text", "Written after the restore")
     cluster.await_equal_replicas(cluster.versions()[0])
     time.sleep(3)  # Mail and timer jobs poll every second. They must do nothing until the restored cluster is opened.
     held = cluster.ctl("admin", "cluster", "open", "--dry-run")[0]
@@ -186,14 +189,14 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
 
     assert cluster.ctl("admin", "cluster", "open")[0]["stage"] == "open"
     assert len(titled(cluster, "Late")) == len(titled(cluster, "Early")) == 1
-    assert len(post.files("help", "Refused")) == 2 and not titled(cluster, "Late and private")
+    assert len(post.files("help", "Rejected")) == 2 and not titled(cluster, "Late and private")
     assert case(cluster, "show", late)["id"] == titled(cluster, "Late")[0]["id"] != late
     # The former cluster gave fewer than 100,000 numbers, so none of them is given again.
     assert case(cluster, "show", early)["number"] < 200_000 < case(cluster, "show", late)["number"]
     assert [str(cluster.ctl("sara", "case", "history", id)).count("may have been answered") for id in (late, early)] == [1, 0]
     until("new mail is read", lambda: titled(cluster, "Meanwhile"))
     until("timers run", lambda: case(cluster, "show", parked)["status"] == "open")
-    until("no mail waits", lambda: not cluster.ctl("admin", "mail", "list"))
+    until("no mail waits", lambda: not cluster.ctl("admin", "email", "list"))
     arrived = str(post.take("ann")) + str(post.take("ann"))
     assert "Written after the restore" in arrived and not post.files("ann") + post.files("ben")
     assert str(cluster.ctl("sara", "case", "history", early)).count("not sent again") >= held["waiting_emails"]
@@ -201,7 +204,7 @@ def test_a_named_second_is_restored_after_all_disks_are_lost(place, post, cluste
     cluster.refuses("another cluster", "admin", "backup", "create", place, "--key-file", "backup.key")
     assert cluster.ctl("admin", "backup", "create", place + "-new")[0]["encrypted"] == place.startswith("s3:")
     drill = cluster.ctl("admin", "backup", "verify")[0]
-    assert drill["drill_cases"] == len(found) + 3, drill
+    assert drill["drill"]["cases"] == len(found) + 3, drill
     print(f"no mail left before the opening; then 2 did, {held['waiting_emails']} were withheld, and the lost mail was read again")
 
 
@@ -214,7 +217,7 @@ def test_the_sent_folder_has_the_id_of_a_case_that_the_backup_missed(post, clust
     cluster.ctl("admin", "backup", "stop")
     post.send(letter("Refund", "Please pay it back."))
     old = until("the case", lambda: titled(cluster, "Refund"))[0]["id"]
-    case(cluster, "comment", old, "--text", "It is paid.")
+    case(cluster, "reply", old, "--text", "It is paid.")
     until("the copy of the reply", lambda: post.files("help", "Sent"))
     cluster.stop(1)
     cluster.offline(1, "restore", "backup", "--replace")

@@ -30,7 +30,7 @@ def test_removed_staff_rights_keys_and_sessions_stay_gone(cluster, relay, protoc
         return cluster.ctl(who, *words.split())
 
     def chat(widget):
-        return call(cluster, "Visitors/Start", widget=widget, key=secrets.token_hex(16), text="Hello")["token"]
+        return call(cluster, "Visitors/Start", widget=widget, idempotency_key=secrets.token_hex(16), text="Hello")["token"]
 
     def internal(service, method, token="", **fields):
         """Makes a call that has no JSON."""

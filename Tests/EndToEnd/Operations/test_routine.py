@@ -45,7 +45,7 @@ def test_only_closed_cases_are_erased_after_the_retention_period(rig):
     rig.case("close", old, "--text", "done")
     rig.refuses("whole years", "admin", "settings", "set", "erase-after", "7d")
     rig.set("erase-after", "1y")
-    rig.set("night", "every 1s")
+    rig.set("archive-time", "every 1s")
     for node in list(rig.processes):
         rig.stop(node, signal.SIGKILL)
     rig.restart(*NODES, under=rig.shifted(367))

@@ -72,5 +72,5 @@ def test_added_nodes_take_their_share_of_the_writes(cluster, shards):
         time.sleep(SECONDS)
         idle = sum(since(before, cluster)) / count / SECONDS
         lists = cost(cluster, "desk", "--watchers", "0", "--in-flight", "4")
-        writes = cost(cluster, "comment", "--in-flight", str(CALLERS_PER_NODE * count))
+        writes = cost(cluster, "reply", "--in-flight", str(CALLERS_PER_NODE * count))
         print(f"| {shards} | {count} | {sum(writes) * 1e6:.0f} µs | {max(writes) * 1e6:.0f} µs | {sum(lists) * 1e3:.1f} ms | {idle * 100:.1f} % |", flush=True)

@@ -39,13 +39,13 @@ def test_a_nearly_full_disk_refuses_customers_files_first(rig):
         disk = os.statvfs(filler)
         os.posix_fallocate(file.fileno(), 0, disk.f_bavail * disk.f_frsize - (80 << 20))
     expect(rig, ("disk", 3))
-    comment = ("case", "reply", case, "--text", "See.")
-    rig.refuses("no files can be accepted", "ann", *comment, "--attach", "photo", nodes=[1])
-    rig.ctl("ann", *comment)
+    reply = ("case", "reply", case, "--text", "See.")
+    rig.refuses("can be accepted just now", "ann", *reply, "--attach", "photo", nodes=[1])
+    rig.ctl("ann", *reply)
     rig.case("note", case, "--text", "See.", "--attach", "photo")
     filler.unlink()
     expect(rig)
-    rig.ctl("ann", *comment, "--attach", "photo", nodes=[1])
+    rig.ctl("ann", *reply, "--attach", "photo", nodes=[1])
 
 
 def test_an_unusable_certificate_is_listed(rig):
@@ -86,6 +86,6 @@ def test_hung_readers_make_a_node_unready(rig):
 
 def test_a_dead_node_is_listed_until_it_is_back(rig):
     rig.stop(2, signal.SIGKILL)
-    expect(rig, ("node-down", 2))
+    expect(rig, ("node_down", 2))
     rig.restart(2)
     expect(rig)

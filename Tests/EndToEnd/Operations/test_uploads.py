@@ -40,7 +40,7 @@ class Customer:
         return answer.status, answer.read().decode()
 
     def attach(self, token, case=None):
-        return self.post(f"/cases/{case or self.case}/comment", urllib.parse.urlencode({"text": "See.", "files": token})).status
+        return self.post(f"/my/{case or self.case}/reply", urllib.parse.urlencode({"text": "See.", "files": token})).status
 
     def stall(self, sent, is_chunked=False):
         """Announces 25 MiB at the desk, and sends only some."""
@@ -52,7 +52,7 @@ class Customer:
         return held
 
     def stall_by_grpc(self):
-        """Begins an Upload call of 25 MiB, and sends only 16 KiB. gRPC's libraries can't send half a message."""
+        """Begins an UploadAttachment call of 25 MiB, and sends only 16 KiB. gRPC's libraries can't send half a message."""
         fields = {":method": "POST", ":scheme": "http", ":path": "/casecluster.v1.Cases/UploadAttachment", ":authority": "x",
                   "content-type": "application/grpc", "te": "trailers", "authorization": f"Bearer {self.token}"}
         head = b"".join(bytes([0, len(name)]) + name.encode() + bytes([len(value)]) + value.encode() for name, value in fields.items())
@@ -89,7 +89,7 @@ def test_stalled_uploads_block_nobody_and_are_cut_off(cluster, ann):
     held = [thief.stall(0) for thief in thieves for _ in range(3)]
     held += [thief.stall(21 * MIB + MIB // 4, is_chunked=thief is thieves[0]) for thief in thieves]
     assert ann.upload(2 * MIB)[0] == 200
-    assert ann.post(f"/cases/{ann.case}/comment", "text=" + "word+" * 8_000).status == 303
+    assert ann.post(f"/my/{ann.case}/reply", "text=" + "word+" * 8_000).status == 303
     await_reset(by_grpc)
     # The three large ones exceed the budget. If one is refused rather than evicted, it holds no memory, and its connection is idle.
     for connection in held:
