@@ -59,7 +59,7 @@ def test_what_a_list_gives_can_be_put_unchanged(cluster, api):
     api("Directory/PutSavedReply", saved_reply={"name": "Thanks", "text": "Thank you!"})
     api("Directory/PutWidget", widget={"name": "shop"})
     api("Directory/PutView", view={"name": "Urgent", "priority": "urgent"})
-    api("Directory/PutBlockedSender", blocked_sender={"name": "spam.example"})
+    api("Directory/PutBlockedSender", sender={"name": "spam.example"})
     api("Triggers/Put", trigger={"name": "Cards", "words": ["card"], "fields": {"plan": "Pro"}})
     api("Webhooks/Put", webhook={"name": "CRM", "url": "https://crm.example.com/events", "user": "sam", "paused": True})
     calls = [(f"Directory/List{plural}", f"Directory/Put{one}") for one, plural in [

@@ -1,23 +1,24 @@
 """The limits that the .proto files declare. The requests are made from Google's descriptors, so a new field is tested by itself."""
 import collections
+import datetime
 import json
 import secrets
 import urllib.request
 
 import grpc
 import pytest
-from google.protobuf import json_format, message_factory
+from google.protobuf import message_factory
 
 from cluster import DESK, ROOT, contents
 from crm import Api
 
-ROLES = ["agent", "supervisor", "reviewer", "ai-agent", "intake"]
+ROLES = ["agent", "supervisor", "reviewer", "ai_agent", "intake", "integration"]
 MARKER = "never-stored."
 YEAR_2200 = 7_258_118_400_000
 # One caller sends the files and emails of many megabytes.
 SHARED_BYTES_MAX = 1 << 20
 # The request that these calls may send as a whole is no larger than one of its fields.
-SMALL_CALLS = {("Search", "text"), ("CheckRescueFile", "content")}
+SMALL_CALLS = {("SearchPublicArticlesRequest", "query"), ("RescueFileRequest", "content")}
 
 # A field, and a function that sets it in a request: to its limit, or with `beyond` to one more.
 Probe = collections.namedtuple("Probe", "field kind limit fill")
@@ -74,6 +75,42 @@ def complete(message):
     return message
 
 
+def is_sent(field, options):
+    """False for a field that a request in JSON can't have, or has to no effect."""
+    declared = field.GetOptions().Extensions
+    return not declared[options.internal] and not declared[options.read_only]
+
+
+def as_json(message, options):
+    """Writes the fields that are set, and those without which the JSON would be refused before its limits are checked."""
+    def one(field, value):
+        if field.message_type:
+            return as_json(value, options)
+        if field.enum_type:
+            prefix = field.enum_type.values[0].name.removesuffix("UNSPECIFIED")
+            return field.enum_type.values_by_number[value or 1].name.removeprefix(prefix).lower()
+        if field.GetOptions().Extensions[options.client].startswith("Date"):
+            return datetime.datetime.fromtimestamp(value / 1000, datetime.UTC).isoformat()
+        return value
+
+    def whole(field, value):
+        if field.message_type and field.message_type.name == "NamedValue":
+            return {pair.name or f"n{index}": pair.value for index, pair in enumerate(value)}
+        return [one(field, item) for item in value] if field.is_repeated else one(field, value)
+
+    given = [field for field, _ in message.ListFields()]
+    return {field.name: whole(field, getattr(message, field.name)) for field in message.DESCRIPTOR.fields
+            if is_sent(field, options) and (field in given or field.GetOptions().Extensions[options.required])}
+
+
+def fields_on(path, message):
+    """The fields that a path such as `links[0].id` passes. The key of a map is none."""
+    for name in path.replace("[0]", "").split("."):
+        if message and name in message.fields_by_name:
+            yield (field := message.fields_by_name[name])
+            message = field.message_type
+
+
 class Calls:
     """All methods of the clients' services, over gRPC."""
 
@@ -107,13 +144,13 @@ def tokens(cluster):
     """A node, and the token of each kind of caller."""
     cluster.start([1], "--shards", "1")
     admin = Api(cluster, "admin")
-    admin("Cluster/SetSettings", settings=[{"name": name, "value": "1000000"} for name in ("staff-rate", "requester-rate")])
+    admin("Cluster/SetSettings", settings={"staff-rate": "1000000", "requester-rate": "1000000"})
     admin("Directory/PutWidget", widget={"name": "shop"})
     found = {"admin": admin.token, "stranger": None}
     for role in [*ROLES, "requester"]:
-        admin("Directory/PutUser", user={"name": role, "role": "ROLE_" + role.upper().replace("-", "_")})
+        admin("Directory/PutUser", user={"name": role, "role": role})
         found[role] = admin("Directory/IssueToken", user=role)["secret"]
-    found["visitor"] = Api(cluster, None)("Visitors/Start", widget="shop", key=secrets.token_hex(16), text="Hello")["token"]
+    found["visitor"] = Api(cluster, None)("Visitors/Start", widget="shop", idempotency_key=secrets.token_hex(16), text="Hello")["token"]
     return found
 
 
@@ -130,7 +167,7 @@ def test_every_field_beyond_its_limit_is_refused_for_every_caller_and_reaches_no
                 if code in (grpc.StatusCode.UNAUTHENTICATED, grpc.StatusCode.PERMISSION_DENIED) and who in ("stranger", "visitor", "intake"):
                     break  # The node does not read this caller's request.
                 where = (who, method.full_name, probe.field, code, message)
-                if (method.name, probe.field) in SMALL_CALLS:
+                if (method.input_type.name, probe.field) in SMALL_CALLS:
                     assert code == grpc.StatusCode.RESOURCE_EXHAUSTED, where
                     continue
                 assert (code, detail.kind, detail.field, detail.limit) == (grpc.StatusCode.INVALID_ARGUMENT, probe.kind, probe.field, probe.limit), where
@@ -152,26 +189,27 @@ def test_json_has_the_same_limits_and_openapi_shows_them(cluster, tokens, protoc
     for method in calls.methods:
         if method.name in ("Create", "Execute", "PutQueue"):
             for probe, request in calls.requests(method, beyond=1):
-                status, error = api.send(f"{method.containing_service.name}/{method.name}", json_format.MessageToDict(request))
-                detail = error["details"][0]["debug"]
-                assert (status, detail["kind"], detail["field"], detail["limit"]) == (400, probe.kind, probe.field, probe.limit)
+                if all(is_sent(field, calls.options) for field in fields_on(probe.field, method.input_type)):
+                    status, error = api.send(f"{method.containing_service.name}/{method.name}", as_json(request, calls.options))
+                    assert (status, error["kind"], error["field"]) == (400, probe.kind, probe.field) and str(probe.limit) in error["message"], error
     schemas = json.load(urllib.request.urlopen(f"http://{cluster.address(1, DESK)}/openapi.json"))["components"]["schemas"]
-    copies = schemas["ExecuteRequest"]["properties"]["copyTo"]
+    copies = schemas["ExecuteRequest"]["properties"]["cc"]
     assert (copies["maxItems"], copies["items"]["maxLength"]) == (20, 320)
 
 
-def test_a_stored_refusal_holds_nothing_of_the_request(cluster, tokens):
-    customer, admin = Api(cluster, None), Api(cluster, "admin")
+def test_a_stored_refusal_holds_nothing_of_the_request(cluster, tokens, protocol):
+    calls, customer = Calls(cluster, protocol), Api(cluster, None)
     customer.token = tokens["requester"]
-    own = customer("Cases/Create", message="It is dark.")["caseId"]
-    for api, call, request in [
-        (customer, "Cases/Execute", {"caseId": own, "comment": {"text": MARKER}, "copyTo": [MARKER]}),
-        (customer, "Cases/Execute", {"caseId": own, "comment": {"text": MARKER}, "without": [MARKER]}),
-        (admin, "Directory/PutQueue", {"queue": {"name": "sales", "team": MARKER}}),
-        (admin, "Cluster/SetSetting", {"name": MARKER, "value": MARKER}),
+    own = customer("Cases/Create", message="It is dark.")["id"]
+    for who, call, fields in [
+        ("requester", "Cases.Execute", {"case_id": own, "reply": {"text": MARKER}, "cc": [MARKER]}),
+        ("requester", "Cases.Execute", {"case_id": own, "reply": {"text": MARKER}, "remove_cc": [MARKER]}),
+        ("admin", "Directory.PutQueue", {"queue": {"name": "sales", "team": MARKER}}),
+        ("admin", "Cluster.SetSetting", {"name": MARKER, "value": MARKER}),
     ]:
-        key = {"idempotencyKey": MARKER + secrets.token_hex(8)}
-        first, again = (api.send(call, request | key)[1]["details"][0]["debug"] for _ in range(2))
-        assert first == again and first["refused"], call
+        [method] = [method for method in calls.methods if method.full_name == f"casecluster.v1.{call}"]
+        request = message_factory.GetMessageClass(method.input_type)(idempotency_key=MARKER + secrets.token_hex(8), **fields)
+        first, again = (calls.error(method, request, tokens[who])[2] for _ in range(2))
+        assert first == again and first.refused, call
     cluster.stop(1)
     assert is_stored(cluster, "It is dark.", "store/") and not is_stored(cluster, MARKER, "store/")

@@ -135,7 +135,7 @@ def misfortunes(cluster, mailroom, kills, done):
 def account(cluster, mailroom, cases, kills):
     """Checks mailboxes and cases against what was sent."""
     known = cluster.ctl("sam", "case", "list", "--all") + cluster.ctl("sam", "case", "list", "--all", "--status", "archived")
-    assert sorted({case["id"] for case in known if case["requester"].get("address") != "eko@kund.example"}) == sorted(cases)
+    assert sorted({case["id"] for case in known if case["requester"]["email"] != "eko@kund.example"}) == sorted(cases)
     for number, case in enumerate(cases):
         texts = [entry["text"] for entry in cluster.ctl("sam", "case", "history", case)]
         for words in ("Den lyser inte", "Vilken sockel", "E27", "Byt till en ny lampa"):
@@ -154,7 +154,8 @@ def mailroom(cluster):
     for node in NODES:
         cluster.await_node(node)
     cluster.ctl("admin", "team", "add", "support")
-    cluster.ctl("admin", "queue", "add", "support", "--team", "support", "--send-acknowledgement", "--address", "support@example.com", "--signature", "Lampor AB")
+    cluster.ctl("admin", "queue", "add", "support", "--team", "support", "--send-acknowledgement", "--address", "support@example.com",
+                "--signature", "Lampor AB")
     cluster.add("eva", "--role", "agent", "--team", "support")
     cluster.add("sam", "--role", "supervisor", "--team", "support")
     cluster.add("mailroom", "--role", "intake")

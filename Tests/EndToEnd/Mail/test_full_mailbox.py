@@ -22,7 +22,7 @@ def peak_bytes(cluster):
     (100, 5, 1),
     pytest.param(10_000, 500, 5, marks=[pytest.mark.release(job="full-mailbox"), pytest.mark.timeout(3_600)]),
 ])
-def test_each_email_becomes_exactly_one_case_or_comment(post, cluster, mails, megabytes, kills):
+def test_each_email_becomes_exactly_one_case_or_reply(post, cluster, mails, megabytes, kills):
     sizes, files, peak = [], {}, 0
     while sum(sizes) < megabytes:
         sizes.append(min([1, 4, 2, 10, 3, 25][len(sizes) % 6], megabytes - sum(sizes)))
@@ -54,8 +54,8 @@ def test_each_email_becomes_exactly_one_case_or_comment(post, cluster, mails, me
             leader = cluster.ctl("admin", "cluster", "status")[0]["coordinator"]
             cluster.stop(leader, signal.SIGKILL)
             cluster.launch(leader, *options)
-    until("the problem is shown", lambda: cluster.ctl("admin", "mailbox", "list")[0]["problem"] and len(post.files("help")) == 1)
-    assert post.files("help", "Refused"), "the mail without a sender is not in Refused"
+    until("the problem is shown", lambda: cluster.ctl("admin", "mailbox", "list")[0]["error"] and len(post.files("help")) == 1)
+    assert post.files("help", "Rejected"), "the email without a sender is not in Rejected"
     cluster.await_node(leader if kills else 1)
     cases = cluster.ctl("sara", "case", "list", "--all")
     assert len(cases) == mails - mails // 4, len(cases)
@@ -65,7 +65,7 @@ def test_each_email_becomes_exactly_one_case_or_comment(post, cluster, mails, me
         return collections.Counter(int(found[1]) for row in rows if (found := re.search(rb"mail-(\d+)\.", row)))
     until("each mail is stored once", lambda: taken() == dict.fromkeys(range(mails), 1))
     for case in (case for case in cases if case["title"] in files):
-        read = cluster.command("sara", "case", "file", case["id"], "1", nodes=[1], seconds=10)
+        read = cluster.command("sara", "case", "attachment", case["id"], "1", nodes=[1], seconds=10)
         assert subprocess.check_output(read, cwd=cluster.work) == files[case["title"]]
     peak = max(peak, peak_bytes(cluster))
     print(f"{mails} mails, each taken once; {sum(map(len, files.values())) // 10**6} MB of files intact; peak memory {peak // 10**6} MB")

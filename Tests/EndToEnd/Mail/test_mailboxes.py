@@ -19,7 +19,7 @@ def connect(cluster, name, *options, password=PASSWORD):
 
 
 def problem(cluster, name="help"):
-    return next(box["problem"] for box in cluster.ctl("admin", "mailbox", "list") if box["address"] == f"{name}@example.com") or ""
+    return next(box["error"] for box in cluster.ctl("admin", "mailbox", "list") if box["email"] == f"{name}@example.com") or ""
 
 
 def put(post, folder, mail, hours_ago=0):
@@ -58,7 +58,7 @@ def old_email_waits_for_the_admin(cluster, post):
     put(post, "help", letter("Lamp", "<p>It is <b>dark</b>.</p>", subtype="html"), hours_ago=3)
     lamp = case(cluster, "Lamp")
     assert not cases(cluster, "Old")
-    until("the SLA counts from the arrival", lambda: any(entry.get("to") == "late" for entry in history(cluster, lamp)))
+    until("the SLA counts from the arrival", lambda: any(entry["new_value"] == "overdue" for entry in history(cluster, lamp)))
     cluster.ctl("admin", "mailbox", "import", "help@example.com", "unread")
     until("the old emails", lambda: len(cases(cluster, "Old")) == 3)
     return lamp
@@ -68,7 +68,7 @@ def refused_sending_pauses(cluster, post, lamp):
     cluster.ctl("sara", "case", "note", lamp, "--text", "Only for staff")
     cluster.ctl("sara", "case", "reply", lamp, "--text", "Which room?", "--keep-open")
     until("the server's words", lambda: "535" in problem(cluster))
-    until("a third attempt", lambda: cluster.ctl("sara", "mail", "retry") and cluster.ctl("sara", "mail", "list")[0]["tries"] >= 3)
+    until("a third attempt", lambda: cluster.ctl("sara", "email", "retry") and cluster.ctl("sara", "email", "list")[0]["attempts"] >= 3)
     assert failures(post, "exim-mainlog", "authenticator failed") == 1
     connect(cluster, "help")
     reply = post.take("ann")
@@ -158,7 +158,7 @@ def test_closing_waits_for_a_mailbox_that_is_locked(cluster, post):
 def test_an_email_that_cannot_be_moved_is_copied_once(cluster, post):
     """The server has no MOVE, and lets the user copy but not delete."""
     connect(cluster, "help")
-    (post.work / "acl").write_text("* assignee lrwsipk\n")
+    (post.work / "acl").write_text("* owner lrwsipk\n")
     reconfigure(post, "protocols =", f"imap_capability = IMAP4rev1 IDLE UIDPLUS\nmail_plugins = acl\nplugin {{\n  acl = vfile:{post.work}/acl\n}}\nprotocols =")
     before = len(post.files("help", "Cases"))
     for title in ("Kept 1", "Kept 2", "Kept 3"):
@@ -178,7 +178,7 @@ def test_a_server_that_asks_for_the_clients_name_gets_it(cluster, post):
     until("Dovecot logs the name", lambda: "name=CaseCluster" in (post.work / "log/dovecot.log").read_text())
 
 
-def test_an_email_that_kills_its_node_twice_is_refused(cluster, post):
+def test_an_email_that_kills_its_node_twice_is_rejected(cluster, post):
     connect(cluster, "help")
     large = letter("Large", "Here.")
     large.add_attachment(os.urandom(6_000_000), "application", "zip", filename="a.zip")
@@ -190,7 +190,7 @@ def test_an_email_that_kills_its_node_twice_is_refused(cluster, post):
         cluster.launch(1, *OPTIONS)
     cluster.await_node(1)
     case(cluster, "Behind")
-    until("the folder Rejected", lambda: post.files("help", "Refused") and "Refused" in problem(cluster))
+    until("the folder Rejected", lambda: post.files("help", "Rejected") and "Rejected" in problem(cluster))
     assert "begun twice" in cluster.ctl("admin", "intake", "rejected")[0]["reason"] and not cases(cluster, "Large")
 
 

@@ -24,9 +24,9 @@ def test_an_email_is_answered_resolved_and_archived_although_a_node_is_killed(po
         post.put("help", number, path.read_bytes())
     until("every email is taken", lambda: not post.files("help"))
     cases = rig.ctl("sara", "case", "list", "--all")
-    assert [mail["From"] for mail in post.mails("help", "Refused")] == ["postmaster@netpar.com.br"], "only the bounce is refused"
+    assert [mail["From"] for mail in post.mails("help", "Rejected")] == ["postmaster@netpar.com.br"], "only the bounce is rejected"
     assert len(cases) == len(post.files("help", "Cases")) == len(paths) - 1
-    [case] = [found["id"] for found in cases if found["requester"]["address"] == "bob@example.com"]
+    [case] = [found["id"] for found in cases if found["requester"]["email"] == "bob@example.com"]
 
     victim = rig.ctl("admin", "cluster", "status")[0]["coordinator"]
     desk = re.search(r"desk: (https?://[\w.:]+)", rig.log(next(node for node in NODES if node != victim)))[1]
@@ -45,7 +45,7 @@ def test_an_email_is_answered_resolved_and_archived_although_a_node_is_killed(po
     assert REPLY in text(reply) and reply["In-Reply-To"] == parse((EMAILS / "reply_android.eml").read_bytes())["Message-ID"]
 
     rig.set("reopen-window", "2s")
-    rig.set("night", "every 1s")
+    rig.set("archive-time", "every 1s")
     eva.write(SOLUTION)
     eva.send("Send and resolve")
     assert SOLUTION in text(post.take("bob"))
@@ -53,7 +53,7 @@ def test_an_email_is_answered_resolved_and_archived_although_a_node_is_killed(po
     history = rig.ctl("sara", "case", "history", case)
     assert [entry["text"] for entry in history if entry.get("text") in (REPLY, SOLUTION)] == [REPLY, SOLUTION]
     statuses = ["open", "resolved", "closed", "archived"]
-    assert [entry["to"] for entry in history if entry["kind"] == "status" and entry["to"] in statuses] == statuses
+    assert [entry["new_value"] for entry in history if entry["kind"] == "status" and entry["new_value"] in statuses] == statuses
     assert {found["id"] for found in rig.ctl("sara", "case", "list", "--all")} | {case} == {found["id"] for found in cases}
-    until("the outbox is empty", lambda: not rig.ctl("sara", "mail", "list"))
+    until("the outbox is empty", lambda: not rig.ctl("sara", "email", "list"))
     assert not post.files("bob"), "an email came twice"

@@ -27,10 +27,10 @@ DETAILS = {"title", "name", "phone"}
 BLIND = "blind.example"
 # casectl's verbs. `internal` and `reply` stand for markers, `file` for an attachment with the marker of the last text.
 VERBS = [
-    "note --text internal file", "park --text internal", "resume", "take", "tag --tag internal", "update --field order=internal",
+    "note --text internal file", "park --text internal", "resume", "assign-to-me", "add-tag internal", "update --field order=internal",
     "escalate --to-supervisor --text internal --summary internal", "wait-on-third-party --party internal --text internal",
     "transfer-to-queue --to other --text internal", "transfer-to-agent --to eva --text internal", "reassign --to eva --text internal",
-    "decline --text internal", "reopen --text internal", "comment --text reply file", "request-info --text reply",
+    "decline --text internal", "reopen --text internal", "reply --text reply file", "request-info --text reply",
     "resolve --note internal --text reply file", "review --rating 2 --text internal", "draft --text internal", "undo-merge",
 ]
 
@@ -122,7 +122,7 @@ class Trial:
         text = f"From: {address(customer)}\nTo: help@example.com\nCc: {copies}\nSubject: {subject}\n\n{marker}\n"
         return self.wrote(customer, self.ctl("sue", "intake", "email", "-", text=text)[0]["id"], marker)
 
-    def comment(self, case):
+    def customer_reply(self, case):
         customer, marker = self.customer[case], self.marker()
         with contextlib.suppress(Refused):
             receipt = self.ctl(customer, "case", "reply", case, "--text", marker, *self.file(marker))[0]
@@ -172,7 +172,7 @@ class Trial:
             if merges_profiles:
                 self.ctl("sue", "customer", "merge", source, "--with", target)
             assert self.mail(source) == target
-            self.comment(source)
+            self.customer_reply(source)
             self.reply(target)
         self.ctl("sue", "case", "undo-merge", source)
         self.reply(source)
@@ -188,12 +188,13 @@ class Trial:
     def impersonate(self, relay, customer, form):
         """The stranger begins a case under the customer's address. Staff reply and try to merge. Then the customer answers."""
         own, words = self.mail(sender=customer), {field: self.marker() for field in ("name", "subject", "text")}
-        begun = self.as_stranger("Visitors/Start", widget="shop", key=self.marker().ljust(32, "-"), address=address(customer), form=form, **words)
-        case, token = begun["caseId"], begun.get("token")
+        begun = self.as_stranger("Visitors/Start", widget="shop", idempotency_key=self.marker().ljust(32, "-"), email=address(customer),
+                                 form=form, **words)
+        case, token = begun["id"], begun["token"]
 
         def look():
             for call, target in itertools.product(("Cases/Get", "Cases/ListEntries"), (case, own)):
-                self.as_stranger(call, token, caseId=target)
+                self.as_stranger(call, token, case_id=target)
 
         def reply(*readers):
             marker = self.marker()
@@ -298,13 +299,13 @@ class Trial:
                 replies += words[-1:] * (word == "reply")
         with contextlib.suppress(Refused):  # Many random actions are not allowed.
             self.ctl({"review": "rita", "draft": "robot"}.get(verb, "sue"), "case", verb, case, *words)
-            self.done[verb] += 1
+            self.done[f"casectl {verb}"] += 1
             self.tell(case, replies, copies * len(replies))
 
     def read(self, name, case):
         """Collects a case's page, and tries the text and the file of every entry."""
         self.received[name].append(self.request(name, f"/my/{case['id']}").read().decode())
-        for number, part in itertools.product(range(1, case["entry_count"] + 1), ("text", "files/0")):
+        for number, part in itertools.product(range(1, case["entry_count"] + 1), ("text", "attachments/1")):
             answer = self.request(name, f"/cases/{case['id']}/entries/{number}/{part}")
             assert answer.status != 429, "the customer may not read so fast"
             self.received[name].append(f"{answer.getheaders()} {answer.read().decode()}")
@@ -377,7 +378,7 @@ def test_outsiders_read_only_what_was_sent_to_them(relay, cluster, actions):
                 trial.create() if number % 2 else trial.mail()
                 continue
             case = trial.chance.choice(list(trial.customer)[-3:])
-            steps = {trial.at_the_desk: 24, trial.at_the_terminal: 10, trial.mail: 2, trial.comment: 2, trial.profile: 1, trial.merge: 1}
+            steps = {trial.at_the_desk: 24, trial.at_the_terminal: 10, trial.mail: 2, trial.customer_reply: 2, trial.profile: 1, trial.merge: 1}
             trial.chance.choices(list(steps), steps.values())[0](case)
         until("all email has left", lambda: not any(trial.ctl("sue", "case", "show", case)[0]["deliveries"] for case in trial.customer))
         received = trial.received

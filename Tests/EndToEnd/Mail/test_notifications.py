@@ -86,7 +86,7 @@ def test_offline_staff_get_each_event_once_and_one_email_in_ten_minutes(cluster,
     away = letter("Out of office", "Back on Monday", sender="eva")
     away["Auto-Submitted"] = "auto-replied"
     replies = [letter("Thanks", "On it", sender="private", answers=mail), letter(f"Re: {mail['Subject']}", "On it", sender="eva"), away]
-    assert [submit(reply)["outcome"] for reply in replies] == ["refused"] * 3
+    assert [submit(reply)["outcome"] for reply in replies] == ["rejected"] * 3
 
     coordinator = next(node for node in nodes if "became coordinator" in cluster.log(node))
     cluster.stop(coordinator, signal.SIGKILL)

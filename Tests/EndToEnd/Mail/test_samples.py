@@ -16,7 +16,7 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
         return cluster.ctl("mia", *words, **options)
 
     def said(case):
-        return [entry["text"] for entry in mia("case", "history", case) if entry["kind"] == "comment"]
+        return [entry["text"] for entry in mia("case", "history", case) if entry["kind"] == "reply"]
 
     def ids(*words):
         return [found["id"] for found in mia(*words)]
@@ -71,9 +71,10 @@ def test_samples_reply_send_nothing_and_leave_nothing(cluster, relay):
     late = ask("lee")
     assert not [entry for case in (early, late) for entry in mia("case", "history", case) if entry["articles"]]
     mia("samples", "remove")
-    assert [article["name"] for article in mia("article", "list")] == ["sample-cancel"]
+    assert [article["slug"] for article in mia("article", "list")] == ["sample-cancel"]
     assert set(ids("case", "list")) == {real, early, late} and not ids("case", "list", "--status", "deleted") and not ids("samples", "list")
-    assert [(row["created"], row["resolved"], row["first_answers"]) for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]] == [(3, 0, 1)]
+    days = [row for row in mia("stats", "--days", "2") if row["created"] or row["resolved"]]
+    assert [(row["created"], row["resolved"], row["first_response_time"]["count"]) for row in days] == [(3, 0, 1)]
     assert mia("customer", "show", real)[0]["company"] is None, "the profile goes with the samples"
     again = ids("samples", "add")
     assert len(again) == 8 and not set(again) & set(added), "a desk with an article of its own gets no chats with the AI agent"

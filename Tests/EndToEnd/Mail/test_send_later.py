@@ -70,15 +70,15 @@ def send_round(desk, quiet, kill_before):
     desk.arrive(letter(f"Re: {hasty}", "Never mind.", hasty, answers=mails[hasty]))
     was_first = time.time() < due
     until("the emails", lambda: all(desk.arrivals(name) for name in names))
-    until("the outbox is empty", lambda: not cluster.ctl("sara", "mail", "list"))
+    until("the outbox is empty", lambda: not cluster.ctl("sara", "email", "list"))
     if was_first:
         reply = until("the draft", lambda: (found := desk.case("show", cases[hasty])[0]["scheduled_reply"])["is_draft"] and found)
-        assert (reply["hold_reason"], reply["message"]["text"]) == ("new-message", "It has left.") and not desk.arrivals(hasty)
+        assert (reply["hold_reason"], reply["message"]["text"]) == ("new_message", "It has left.") and not desk.arrivals(hasty)
     lateness = []
     for name in names:
         [arrival] = desk.arrivals(name)
-        [sent] = [entry for entry in desk.case("history", cases[name]) if entry["kind"] == "comment" and entry["actor"] == "sara"]
-        assert datetime.datetime.fromisoformat(sent["at"]).timestamp() >= due - 0.001 and arrival >= due - 0.02, "early"
+        [sent] = [entry for entry in desk.case("history", cases[name]) if entry["kind"] == "reply" and entry["author"]["id"] == "sara"]
+        assert datetime.datetime.fromisoformat(sent["created_at"]).timestamp() >= due - 0.001 and arrival >= due - 0.02, "early"
         lateness.append(arrival - due)
     return leader, lateness
 

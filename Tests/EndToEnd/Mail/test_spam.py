@@ -65,7 +65,7 @@ def test_no_spam_is_in_a_queue_and_each_can_be_restored(node, relay, count):
     desk.ctl("sam", "case", "bulk", *ids, "--restore")
     assert {case["id"] for case in desk.ctl("eva", "case", "list", "--all")} == ids | {real["id"]}
     assert desk.created() == count + 1
-    until("no email waits", lambda: not desk.ctl("sam", "mail", "list"))
+    until("no email waits", lambda: not desk.ctl("sam", "email", "list"))
     assert [name for name, _ in desk.sent] == ["ann"]
 
 
