@@ -147,7 +147,7 @@ def test_the_rendered_pods_survive_lost_volumes_growth_and_a_restore(pods, clust
     pods.await_members(1, 2, 3)
     for name in ("admin.token", "tls/ca.pem"):
         run(*pods.inside(5, "tee", os.path.basename(name)), input=run(*pods.inside(0, "cat", name)))
-    load = subprocess.Popen(pods.inside(5, "casebench", "comment", "--server", ",".join(f"cases-{n}.{DOMAIN}" for n in range(3)), "--ca", "ca.pem",
+    load = subprocess.Popen(pods.inside(5, "casebench", "reply", "--server", ",".join(f"cases-{n}.{DOMAIN}" for n in range(3)), "--ca", "ca.pem",
                                         "--admin-token-file", "admin.token", "--in-flight", "4", "--cases", "64", "--rounds", "30", "--duration", "5s"),
                             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     assert any("round 1 of" in line for line in load.stdout)
@@ -166,7 +166,7 @@ def test_the_rendered_pods_survive_lost_volumes_growth_and_a_restore(pods, clust
     with bucket(cluster, monkeypatch, f"{SUBNET}.1") as place:
         assert pods.ctl("backup", "create", place)[0]["encrypted"]
         (pods.secrets / "rescue.json").write_text(rescue := run(*pods.inside(0, "cat", "rescue.json")))
-        cases = pods.ctl("backup", "verify", "--rescue-file", "-", text=rescue)[0]["drill_cases"]
+        cases = pods.ctl("backup", "verify", "--rescue-file", "-", text=rescue)[0]["drill"]["cases"]
         pods.lose(0, 1)
         for number in (0, 1):
             pods.start(number, nodes)

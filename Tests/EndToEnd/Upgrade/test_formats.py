@@ -19,7 +19,7 @@ LIVES = [
 MESSAGES = {
     "shard-????.sqlite": [("cases", "record", "CaseRecord"), ("changes", "head", "AuditEntry"), ("changes", "salt", "SaltedActor"),
                           ("changes", "public", "ChangeContents"), ("changes", "staff", "ChangeContents"),
-                          ("keys", "result", "ShardResult"), ("figures", "figures", "CaseFigures"), ("service", "queues", "QueueServices")],
+                          ("keys", "result", "ShardResult"), ("figures", "figures", "CaseStatistics"), ("service", "queues", "QueueServices")],
     "system.sqlite": [("records", "value", "SystemRecord")],
 }
 
@@ -30,6 +30,7 @@ def test_googles_library_knows_every_stored_field_and_writes_the_same_bytes(clus
     cluster.start([1], *OPTIONS)
     cluster.add("sara", "--role", "supervisor")
     cluster.ctl("admin", "queue", "set", "default", "--address", "help@example.com", "--business-hours", "mon-fri 08:00-17:00")
+    cluster.ctl("admin", "field", "add", "order")
     cluster.ctl("sara", "intake", "email", "-", text=MAIL)
     for life in LIVES:
         id = cluster.ctl("sara", *CREATE)[0]["id"]

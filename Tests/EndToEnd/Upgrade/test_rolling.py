@@ -20,7 +20,7 @@ def work(cluster, solved, nodes, done):
         def case(*words):
             return cluster.ctl("sara", "case", *words, nodes=nodes)[0]
         id = case("create", "--text", "It is dark.", "--requester-name", "Ann", "--priority", "urgent", "--assign-to-me")["id"]
-        case("comment", id, "--text", "Which lamp?")
+        case("reply", id, "--text", "Which lamp?")
         case("list")
         case("resolve", id, "--note", "fuse", "--text", "Change the fuse.")
         solved.append(id)

@@ -40,6 +40,6 @@ def bucket(cluster, monkeypatch, host="127.0.0.1"):
              "-master.volumeSizeLimitMB=256", *ports], cwd=folder, stdout=log, stderr=log) as server:
         try:
             until("the bucket is made", lambda: s3_put("backups"))
-            yield "s3://backups/centre/one"
+            yield "s3://backups/company/one"
         finally:
             server.kill()

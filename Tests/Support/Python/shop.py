@@ -124,7 +124,7 @@ class Sam:
         return until(title, lambda: [case["id"] for case in self.do("list") if case["title"] == title])[0]
 
     def read(self, case):
-        return [entry["text"] for entry in self.do("history", case) if entry["kind"] in ("created", "comment")]
+        return [entry["text"] for entry in self.do("history", case) if entry["kind"] in ("created", "reply")]
 
 
 def inner(visitor):

@@ -199,4 +199,4 @@ class Floor:
 
     def said(self, case):
         entries = self.node.ctl("case", "history", case, token=self.tokens["eva"])
-        return [entry["text"] for entry in entries if entry["kind"] == "comment"]
+        return [entry["text"] for entry in entries if entry["kind"] == "reply"]

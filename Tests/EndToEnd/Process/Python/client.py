@@ -89,32 +89,32 @@ def work(channel):
         idempotency_key="python-create",
         title="Räksmörgåsen",
         message="går inte att öppna 🦐",
-        requester=model.Requester(name="Ödla", address="odla@example.com"),
+        requester=model.Requester(name="Ödla", email="odla@example.com"),
         priority=model.PRIORITY_HIGH,
         tags=["lunch"],
         assign_to_me=True,
     )
     receipt = stub.Create(request, **call)
     again = stub.Create(request, **call)
-    found = stub.Get(pb.GetRequest(case_id=receipt.case_id), **call)
+    found = stub.Get(pb.GetRequest(case_id=receipt.id), **call)
 
-    def comment(text, **more):
+    def reply(text, **more):
         return pb.ExecuteRequest(
-            case_id=receipt.case_id, comment=pb.TextAction(text=text), **more
+            case_id=receipt.id, reply=pb.ReplyAction(text=text), **more
         )
 
-    after = stub.Execute(comment("Vi tittar på det."), **call)
-    history = stub.History(pb.HistoryRequest(case_id=receipt.case_id), **call)
+    after = stub.Execute(reply("Vi tittar på det."), **call)
+    history = stub.ListEntries(pb.ListEntriesRequest(case_id=receipt.id), **call)
     seen = []
     for event in events:
-        if event.case_id == receipt.case_id:
+        if event.id == receipt.id:
             seen.append([event.action, str(event.version)])
         if len(seen) == 2:
             break
     feed.cancel()
 
     stranger = {"metadata": [("authorization", "Bearer nobody")], "timeout": SECONDS}
-    get = pb.GetRequest(case_id=receipt.case_id)
+    get = pb.GetRequest(case_id=receipt.id)
     other = pb.CreateRequest()
     other.CopyFrom(request)
     other.message = "something else"
@@ -124,14 +124,14 @@ def work(channel):
         "noMessage": outcome(model, lambda: stub.Create(
             pb.CreateRequest(requester=model.Requester(name="x")), **call)),
         "stale": outcome(model, lambda: stub.Execute(
-            comment("too late", expected_version=1), **call)),
+            reply("too late", expected_version=1), **call)),
         "keyReused": outcome(model, lambda: stub.Create(other, **call)),
         "wrongStatus": outcome(model, lambda: stub.Execute(
-            pb.ExecuteRequest(case_id=receipt.case_id, accept=pb.EmptyAction()), **call)),
+            pb.ExecuteRequest(case_id=receipt.id, accept=pb.EmptyAction()), **call)),
     }
     return {
         "startsWithHeartbeat": first.heartbeat and bool(first.resume_token),
-        "caseID": receipt.case_id,
+        "caseID": receipt.id,
         "sameReceipt": receipt == again,
         "title": found.title,
         "status": model.CaseStatus.Name(found.status),
